@@ -478,6 +478,12 @@ class Mixture final : public Law {
       high = std::max(high, t);
     }
     if (!(low < high)) return low;
+    if (std::isinf(high)) {  // a part never ends
+      constexpr double kForEver_s = 1e30;
+      high = std::max(1.0, low);
+      while (high < kForEver_s && complement(high) > q) high *= 2.0;
+      if (high >= kForEver_s) return kInfinity;
+    }
     return falling_root([&](double t) { return complement(t) - q; }, low, high);
   }
   double tail_integral(double t) const override {

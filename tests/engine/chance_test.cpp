@@ -245,6 +245,12 @@ TEST(Empirical, DrawsItsSamplesEquallyOften) {
   EXPECT_EQ(law->tail_integral(2), (2 + 6) / 4.0);
 }
 
+TEST(Mixture, HasQuantilesThoughAPartNeverEnds) {
+  const LawPtr law = mixture({{0.9, never()}, {0.1, exponential(100.0)}});
+  EXPECT_NEAR(law->quantile(0.05), 100.0 * std::log(2.0), 1e-6);
+  EXPECT_TRUE(std::isinf(law->quantile(0.2)));
+}
+
 /// However short the span and whatever the age; and the end lies where it is as likely as said.
 TEST(EndsWithin, KeepsItsDigits) {
   for (const double age : {0.0, 0.3, 2.0}) {
