@@ -86,6 +86,13 @@ std::vector<std::string> symbols_like(std::string_view unit, Dimension dimension
     if (unit.starts_with(row.symbol) || row.symbol.starts_with(unit)) alike.push_back(all.back());
   }
   if (unit.size() < 2) alike.clear();
+  if (alike.empty() && dimension == Dimension::money_rate &&
+      unit.find('/') != std::string_view::npos) {
+    // Another period is no slip of the pen: "USD/s" does not mean "USD/y".
+    const std::string_view currency = unit.substr(0, unit.find('/'));
+    std::copy_if(all.begin(), all.end(), std::back_inserter(alike),
+                 [&](const std::string& symbol) { return symbol.starts_with(currency); });
+  }
   if (alike.empty()) {
     const std::string near = nearest(unit, all);
     alike = near.empty() ? all : std::vector<std::string>{near};

@@ -257,7 +257,9 @@ std::string respelled(std::string_view given, Dimension dimension) {
     if (word == "‰") meant = fmt::format("{:.10g} %", std::stod(number) / 10.0);
   }
   if (meant.empty() && text != given) meant = text;
-  return !meant.empty() && parse_quantity(meant, dimension).value ? meant : std::string();
+  // A text that is spelled rightly already has another fault, and parsing it would lead back here.
+  return !meant.empty() && meant != given && parse_quantity(meant, dimension).value ? meant
+                                                                                    : std::string();
 }
 
 }  // namespace nines
