@@ -15,11 +15,18 @@ std::vector<ElementSet> minimal(std::vector<ElementSet> sets) {
     return a.size() != b.size() ? a.size() < b.size() : a < b;
   });
   std::vector<ElementSet> kept;
+  std::vector<std::uint64_t> marks;  // a bit for each element: most sets differ in these already
   for (ElementSet& set : sets) {
-    const bool contains = std::any_of(kept.begin(), kept.end(), [&](const ElementSet& other) {
-      return std::includes(set.begin(), set.end(), other.begin(), other.end());
-    });
-    if (!contains) kept.push_back(std::move(set));
+    std::uint64_t mark = 0;
+    for (const std::uint32_t element : set) mark |= std::uint64_t{1} << (element % 64);
+    bool contains = false;
+    for (std::size_t i = 0; i < kept.size() && !contains; ++i) {
+      contains = (marks[i] & ~mark) == 0 &&
+                 std::includes(set.begin(), set.end(), kept[i].begin(), kept[i].end());
+    }
+    if (contains) continue;
+    kept.push_back(std::move(set));
+    marks.push_back(mark);
   }
   return kept;
 }
