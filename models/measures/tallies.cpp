@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <numeric>
 
 #include "models/mechanisms/writes.hpp"
 
@@ -126,11 +127,9 @@ void TallyObserver::run_begins(const Moment& moment) {
     buffer.since_s = moment.t_s;
   }
   for (Copies& copies : copies_) {
-    copies.history.clear();
+    copies.written.begin(moment.t_s);
     copies.splits.clear();
     copies.at_s = kNot;
-    copies.doomed = 0.0;
-    copies.doomed_s = moment.t_s;
     std::fill(copies.to_former.begin(), copies.to_former.end(), 0.0);
     for (std::size_t i = 0; i < copies.rates.size(); ++i) {
       const CompiledWrites& source = copies.compiled->writes[i];
@@ -164,7 +163,6 @@ void TallyObserver::evaluated(const Moment& moment, EvaluationId id,
   for (const auto& [row, source] : sources_of_[index(id)]) {
     Copies& copies = copies_[row];
     const CompiledWrites& from = copies.compiled->writes[source];
-    doom(copies, moment.t_s);
     copies.to_former[source] = copies.compiled->promotes ? numbers[from.former] : 0.0;
     copies.rates[source] = numbers[from.number];
     write(copies, moment.t_s);
@@ -183,11 +181,6 @@ void TallyObserver::Buffer::settle(double t_s) {
   level = slope < 0 && until_empty_s < span_s ? 0.0 : then;
 }
 
-void TallyObserver::doom(Copies& copies, double t_s) {
-  for (const double rate : copies.to_former) copies.doomed += rate * (t_s - copies.doomed_s);
-  copies.doomed_s = t_s;
-}
-
 TallyObserver::Copies* TallyObserver::copies_of(std::size_t group) {
   const auto at = std::find_if(copies_.begin(), copies_.end(),
                                [&](const Copies& copies) { return copies.number == group; });
@@ -196,35 +189,8 @@ TallyObserver::Copies* TallyObserver::copies_of(std::size_t group) {
 
 /// From now on at the rates as they are.
 void TallyObserver::write(Copies& copies, double t_s) const {
-  double rate = 0.0;
-  for (const double each : copies.rates) rate += each;
-  auto& history = copies.history;
-  double written = 0.0;
-  if (!history.empty()) {
-    const Copies::Break& last = history.back();
-    if (last.rate == rate) return;
-    written = last.written + last.rate * (t_s - last.t_s);
-    if (last.t_s == t_s) history.pop_back();
-  }
-  history.push_back({t_s, written, rate});
-}
-
-/// How long before the last write that was acknowledged the oldest of so many was.
-double TallyObserver::reach_of(const Copies& copies, double amount, double t_s) {
-  auto at = std::partition_point(copies.history.begin(), copies.history.end(),
-                                 [&](const Copies::Break& each) { return each.t_s < t_s; });
-  if (at == copies.history.begin()) return 0.0;
-  --at;
-  double end_s = t_s;
-  while (at->rate == 0 && at != copies.history.begin()) end_s = (at--)->t_s;
-  const double last_s = end_s;
-  for (double left = amount;; --at) {
-    const double written = at->rate * (end_s - at->t_s);
-    if (written >= left && at->rate > 0) return last_s - (end_s - left / at->rate);
-    left -= written;
-    end_s = at->t_s;
-    if (at == copies.history.begin()) return last_s - end_s;
-  }
+  copies.written.write(t_s, std::accumulate(copies.rates.begin(), copies.rates.end(), 0.0));
+  copies.written.doom(t_s, std::accumulate(copies.to_former.begin(), copies.to_former.end(), 0.0));
 }
 
 /// What each incident has cost, and how far back it reached: from the oldest write that is lost to
@@ -252,7 +218,7 @@ std::vector<TallyObserver::Copies::Loss> TallyObserver::incidents_of(const Copie
 /// What is lost at one moment is one loss.
 void TallyObserver::count_loss(Copies& copies) {
   if (copies.at_s == kNot) return;
-  const double reach_s = reach_of(copies, copies.at_once, copies.at_s);
+  const double reach_s = copies.written.reach_s(copies.at_once, copies.at_s);
   copies.lost += copies.at_once;
   copies.losses += 1.0;
   copies.each.push_back({copies.at_s, copies.at_once, reach_s});
@@ -297,8 +263,7 @@ void TallyObserver::signal_changed(const Moment& moment, SignalId signal, bool v
     case Said::What::split: {
       Group& g = groups_[said.row];
       if (Copies* const copies = copies_of(g.number)) {
-        doom(*copies, t_s);
-        copies->doomed = 0.0;
+        copies->written.forget_doomed(t_s);
         if (!value) copies->splits.emplace_back(t_s, std::numeric_limits<double>::infinity());
         if (value && !copies->splits.empty()) copies->splits.back().second = t_s;
       }
@@ -447,10 +412,10 @@ void TallyObserver::close_copies(double t_s, RunsSummary& summary) {
   for (const Group& g : groups_) {
     Copies* const copies = g.split_since_s != kNot ? copies_of(g.number) : nullptr;
     if (copies == nullptr) continue;
-    doom(*copies, t_s);
-    if (!(copies->doomed > 0)) continue;
+    const double doomed = copies->written.doomed(t_s);
+    if (!(doomed > 0)) continue;
     count_loss(*copies);
-    copies->at_once = copies->doomed;
+    copies->at_once = doomed;
     copies->at_s = t_s;
   }
   lost_writes_ = 0.0;

@@ -6,6 +6,7 @@
 
 #include "engine/measure/observer.hpp"
 #include "models/measures/outages.hpp"
+#include "models/measures/written.hpp"
 
 namespace nines {
 
@@ -97,17 +98,9 @@ class TallyObserver final : public Observer {
   struct Copies {
     std::size_t number = 0;
     const CompiledGroup::Copies* compiled = nullptr;
-    std::vector<double> rates;  ///< by source
-    struct Break {
-      double t_s;
-      double written;  ///< until then
-      double rate;     ///< from then on
-    };
-    std::vector<Break> history;  ///< since the run began
-    /// What former primaries have acknowledged beside a new one since there were two.
-    std::vector<double> to_former;  ///< rates, by source
-    double doomed = 0.0;
-    double doomed_s = 0.0;  ///< until when it is counted
+    std::vector<double> rates;      ///< by source
+    std::vector<double> to_former;  ///< the same of former primaries beside a new one
+    WrittenOverTime written;
     double lost = 0.0;
     double data_losses = 0.0;
     double losses = 0.0;
@@ -169,9 +162,7 @@ class TallyObserver final : public Observer {
   void close_copies(double t_s, RunsSummary& summary);
   void write(Copies& copies, double t_s) const;
   void count_loss(Copies& copies);
-  static void doom(Copies& copies, double t_s);
   Copies* copies_of(std::size_t group);
-  static double reach_of(const Copies& copies, double amount, double t_s);
   /// Each loss of a run; what is lost at the beginning and at the end of a split is one.
   static std::vector<Copies::Loss> incidents_of(const Copies& copies);
 
