@@ -523,6 +523,9 @@ TEST_F(Draw, WhatWasNotSavedIsRecovered) {
     const QStringList kept = QDir(folder + "/recovery").entryList({"*.json"});
     ASSERT_EQ(kept.size(), 1);
     const QByteArray content = bytes(folder + "/recovery/" + kept.front());
+    document.undo_stack().setClean();
+    left->keep_now();
+    EXPECT_TRUE(QDir(folder + "/recovery").entryList({"*.json"}).isEmpty()) << "all is saved";
     left.reset();
     write(folder + "/recovery/" + kept.front(), content);
   }

@@ -6,6 +6,7 @@
 
 #include "gui/drawing/changes.hpp"
 #include "gui/drawing/edit.hpp"
+#include "gui/drawing/positions.hpp"
 #include "gui/drawing/separate.hpp"
 #include "topologies/document/topology.hpp"
 
@@ -322,6 +323,14 @@ TEST(Changes, WhoLeavesAPatternStaysAMember) {
       << edit.text();
   EXPECT_FALSE(rename_thing(edit, "apache", "db-1"));
   EXPECT_TRUE(rename_thing(edit, "apache", "apache"));
+}
+
+TEST(Changes, PartsWithoutAPositionArePastedSideBySide) {
+  DocumentEdit edit("nines: 1\ncomponents: {a: {kind: node}}\n");
+  paste(edit, "components: {b: {kind: node}, c: {kind: node}, d: {kind: node}}\n");
+  auto at = written_positions(edit.root());
+  EXPECT_GT(at["c"].x, at["b"].x);
+  EXPECT_EQ(at["d"].x - at["c"].x, at["c"].x - at["b"].x);
 }
 
 TEST(Changes, ABlockIsPastedAtTheIndentationOfItsPlace) {
