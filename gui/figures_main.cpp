@@ -56,15 +56,17 @@ RunResult result_of(const AnsweredDesign& design, const DesignResult& merged, co
   RunResult result;
   result.topology = compiled.topology.name;
   result.experiment = compiled.experiment;
-  result.outcome.summary = merged.summary();
+  result.outcome = merged.outcome();
   result.estimates = design.estimates;
   for (const CompiledGroup& group : compiled.system->groups) result.groups.push_back(group.name);
   result.convergence.resize(design.estimates.services.size());
-  DesignResult again(merged.compiled_shared());
+  DesignResult again(merged.compiled_shared(), merged.summary().runs);
+  again.want(merged.blocks());
   Experiment experiment = compiled.experiment;
   experiment.precision_of = "unavailability";
   std::uint64_t look = 1;
   store.blocks_of(static_cast<std::uint32_t>(design.number), [&](const StoredBlock& block) {
+    if (block.block >= kFirstBlockWithCopies) return;
     again.add(block);
     if (again.blocks() < look && again.blocks() != merged.blocks()) return;
     look = next_look(look);

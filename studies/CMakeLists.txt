@@ -1,9 +1,13 @@
 # Many questions of a model, and the command line.
 configure_file(nines_version.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp copies/*.cpp fit/*.cpp store/*.cpp study/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp store/*.cpp study/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
-add_library(nines_studies STATIC ${sources})
+# Runs with copies spend their time here: optimised in full.
+file(GLOB_RECURSE copies CONFIGURE_DEPENDS copies/*.cpp)
+add_library(nines_copies OBJECT ${copies})
+target_link_libraries(nines_copies PRIVATE nines_topologies)
+add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_copies>)
 target_link_libraries(nines_studies PUBLIC nines_topologies PRIVATE SQLite::SQLite3
   nines_quick)
 if(MPI_CXX_FOUND)

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
+#include "studies/stopping.hpp"
 
 namespace nines {
 namespace {
@@ -68,6 +69,55 @@ void find_interval(Difference& d, const std::vector<double>& first,
   d.difference.low = m.mean - half;
   d.difference.high = m.mean + half;
   d.variance_saved = variance_saved(first, other);
+}
+
+/// Of designs with copies, whose numbers of runs differ. The variances of both estimates are
+/// recovered from their intervals (Zou and Donner, Statistics in Medicine 27, 2008). Blocks that
+/// both have give the interval instead where common luck makes it much narrower.
+void find_interval_with_copies(Difference& d) {
+  const double value = d.other.value - d.first.value;
+  const Estimate apart{
+      value, value - std::hypot(d.other.value - d.other.low, d.first.high - d.first.value),
+      value + std::hypot(d.other.high - d.other.value, d.first.value - d.first.low)};
+  const Estimate& paired = d.difference;
+  const bool agree = paired.value >= apart.low && paired.value <= apart.high;
+  if (!d.from_both && agree && paired.high - paired.low < 0.7 * (apart.high - apart.low)) return;
+  d.difference = apart;
+  d.variance_saved.reset();
+  d.from_both = !std::isfinite(apart.high - apart.low);
+}
+
+double lost_writes_in(const System& system, const RunsSummary& block) {
+  double lost = 0.0;
+  for (std::size_t g = 0; g < system.groups.size(); ++g) {
+    const auto& copies = system.groups[g].copies;
+    if (copies && copies->counted()) lost += block.groups[g].lost_writes.x;
+  }
+  return lost;
+}
+
+constexpr auto kCost = static_cast<std::size_t>(Compared::cost_per_year);
+
+/// Of all measures before the cost.
+void add_means(const System& system, const RunsSummary& block,
+               std::vector<std::vector<double>>& series) {
+  const double years = block.observed_s / kYear_s;
+  const double lost = lost_writes_in(system, block);
+  series.resize(block.services.size() * kComparedMeasures);
+  for (std::size_t s = 0; s < block.services.size(); ++s) {
+    const ServiceSummary& service = block.services[s];
+    const std::array<double, kCost> values{service.down.x / block.observed_s,
+                                           service.down.y / years, lost / years,
+                                           service.unserved.x / years};
+    for (std::size_t m = 0; m < kCost; ++m) series[s * kComparedMeasures + m].push_back(values[m]);
+  }
+}
+
+/// The cost is kept once, with the first service.
+std::size_t place_of(std::size_t service, Compared measure) {
+  return measure == Compared::cost_per_year
+             ? kCost
+             : service * kComparedMeasures + static_cast<std::size_t>(measure);
 }
 
 }  // namespace
@@ -142,28 +192,52 @@ const char* name_of(Compared measure) {
 }
 
 void BlockSeries::add(const System& system, const RunsSummary& block) {
+  add_means(system, block, plain_);
   const double years = block.observed_s / kYear_s;
-  double lost = 0.0;
-  for (std::size_t g = 0; g < system.groups.size(); ++g) {
-    const auto& copies = system.groups[g].copies;
-    if (copies && copies->counted()) lost += block.groups[g].lost_writes.x;
+  const CostSummary& costs = block.costs;
+  plain_[kCost].push_back(costs.all.x / years);
+  upkeep_.push_back((costs.all.x - costs.downtime.x - costs.lost.x) / years);
+  add_costs_with_copies();
+}
+
+void BlockSeries::add_copies(const System& system, const RunsSummary& block) {
+  add_means(system, block, of_copies_);
+  double damage = system.costs.lost_write * lost_writes_in(system, block);
+  for (std::size_t s = 0; s < system.costs.downtime_per_s.size(); ++s) {
+    damage += system.costs.downtime_per_s[s] * block.services[s].down.x;
   }
-  values_.resize(block.services.size() * kComparedMeasures);
-  for (std::size_t s = 0; s < block.services.size(); ++s) {
-    const ServiceSummary& service = block.services[s];
-    const std::array<double, kComparedMeasures> values{
-        service.down.x / block.observed_s, service.down.y / years, lost / years,
-        service.unserved.x / years, block.costs.all.x / years};
-    for (std::size_t m = 0; m < kComparedMeasures; ++m) {
-      values_[s * kComparedMeasures + m].push_back(values[m]);
-    }
+  damage_.push_back(damage * kYear_s / block.observed_s);
+  add_costs_with_copies();
+}
+
+void BlockSeries::add_costs_with_copies() {
+  if (!has_copies()) return;
+  std::vector<double>& costs = of_copies_[kCost];
+  for (std::size_t b = costs.size(); b < std::min(upkeep_.size(), damage_.size()); ++b) {
+    costs.push_back(upkeep_[b] + damage_[b]);
   }
-  ++blocks_;
 }
 
 const std::vector<double>& BlockSeries::of(std::size_t service, Compared measure) const {
-  return values_[service * kComparedMeasures + static_cast<std::size_t>(measure)];
+  return (has_copies() ? of_copies_ : plain_)[place_of(service, measure)];
 }
+
+const std::vector<double>& BlockSeries::plain(std::size_t service, Compared measure) const {
+  return plain_[place_of(service, measure)];
+}
+
+namespace {
+
+/// Whether runs with copies tell a measure of a design, and not its plain runs.
+bool is_by_copies(const DesignView& design, std::size_t service, Compared measure,
+                  const Estimate& told) {
+  if (!design.blocks.has_copies()) return false;
+  const double sure = measure == Compared::cost_per_year ? sure_cost_per_year(design.system) : 0.0;
+  const double plain = sure + moments_of(design.blocks.plain(service, measure)).mean;
+  return std::fabs(plain - told.value) > 1e-9 * told.value;
+}
+
+}  // namespace
 
 std::vector<Difference> differences(const DesignView& first, const DesignView& other,
                                     double confidence) {
@@ -181,7 +255,11 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
       const auto b = estimate_of(other.system, other.estimates, o, measure);
       if (!a || !b) continue;
       Difference d{measure, of_all(measure) ? "" : name, *a, *b, {}, {}, false};
-      find_interval(d, first.blocks.of(s, measure), other.blocks.of(o, measure), confidence);
+      const bool by_copies =
+          is_by_copies(first, s, measure, *a) || is_by_copies(other, o, measure, *b);
+      const auto series = by_copies ? &BlockSeries::of : &BlockSeries::plain;
+      find_interval(d, (first.blocks.*series)(s, measure), (other.blocks.*series)(o, measure),
+                    confidence);
       if (measure == Compared::cost_per_year) {
         if (first.system.costs.currency != other.system.costs.currency) continue;
         // Whether enough has befallen them is a matter of what chance adds to what is sure.
@@ -190,6 +268,7 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
           d.difference = map_rising(d.difference, [sure](double x) { return x + sure; });
         }
       }
+      if (by_copies) find_interval_with_copies(d);
       found.push_back(std::move(d));
     }
   }
@@ -270,7 +349,15 @@ Comparison compare(const std::vector<Design>& designs, const Experiment& experim
   for (std::size_t i = 0; i < designs.size(); ++i) {
     ComparedDesign& design = comparison.designs[i];
     design.outcome.stopped_by = outcome.stopped_by;
-    design.estimates = estimate(*designs[i].system, whole, design.outcome);
+    const System& system = *designs[i].system;
+    if (outcome.stopped_by == StoppedBy::runs &&
+        wants_copies(system, whole, design.outcome.summary, designs[i].topology)) {
+      run_with_copies(system, whole, designs[i].topology, design.outcome, [&](const Progress& p) {
+        if (p.block->runs > 0) blocks[i].add_copies(system, *p.block);
+        if (progress) progress(1.0);
+      });
+    }
+    design.estimates = estimate(system, whole, design.outcome);
   }
   for (std::size_t i = 1; i < designs.size(); ++i) {
     comparison.designs[i].differences = differences(

@@ -35,13 +35,22 @@ std::optional<double> variance_saved(const std::vector<double>& first,
 class BlockSeries {
  public:
   void add(const System& system, const RunsSummary& block);
-  std::size_t size() const { return blocks_; }
-  /// By block.
+  /// A block of runs with copies, which has the failures of the plain block of its number.
+  void add_copies(const System& system, const RunsSummary& block);
+  bool has_copies() const { return !of_copies_.empty(); }
+  /// By block: of runs with copies where there are any, else of plain runs.
   const std::vector<double>& of(std::size_t service, Compared measure) const;
+  const std::vector<double>& plain(std::size_t service, Compared measure) const;
 
  private:
-  std::size_t blocks_ = 0;
-  std::vector<std::vector<double>> values_;  ///< by service and measure
+  void add_costs_with_copies();
+
+  // By service and measure.
+  std::vector<std::vector<double>> plain_;
+  std::vector<std::vector<double>> of_copies_;
+  // By block.
+  std::vector<double> upkeep_;  ///< repairs and rents, which plain runs alone tell
+  std::vector<double> damage_;  ///< cost of downtime and lost writes, of runs with copies
 };
 
 /// How a design differs from the first one in one measure.
@@ -75,6 +84,7 @@ struct Comparison {
 struct Design {
   std::string name;
   const System* system = nullptr;
+  const Topology* topology = nullptr;  ///< see stopping.hpp
 };
 
 /// What is known of a design.
@@ -98,6 +108,7 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
 /// runs, which are independent: an interval is Student's t over the blocks (Law, "Simulation
 /// Modeling and Analysis", 2015, section 10.2.1, the paired-t interval, with blocks for
 /// replications). `experiment` must not stop by precision; its runs are rounded up to whole blocks.
+/// Designs with rare outages then have runs with copies, if the experiment allows them.
 /// `progress` is told the share of the runs that are done.
 Comparison compare(const std::vector<Design>& designs, const Experiment& experiment,
                    const std::function<void(double share)>& progress = {});

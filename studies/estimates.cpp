@@ -364,6 +364,7 @@ FigureEstimate in_service_hours(const System& system, const RunsSummary& summary
   const auto seen = service.figures.find(std::string(kAvailabilityInServiceHours.key));
   ServiceSummary of_hours;
   if (seen != service.figures.end()) of_hours.down = seen->second.at(0);
+  of_hours.unseen_s = service.unseen_s;
   of_hours.runs_with_downtime = of_hours.down.added;
   const Estimate down_s = mean_downtime(system, summary, of_hours, confidence);
   return {&kAvailabilityInServiceHours,
@@ -585,6 +586,12 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
 }
 
 }  // namespace
+
+std::optional<double> runs_to_an_outage(const ServiceEstimates& s) {
+  if (!(s.any_outage > 0) || s.any_outage > 0.01) return std::nullopt;
+  const double digit = std::pow(10.0, std::floor(-std::log10(s.any_outage)) - 2.0);
+  return std::round(1.0 / s.any_outage / digit) * digit;
+}
 
 double runs_past_doubt(const ServiceEstimates& s, double horizon_s) {
   double rarest_s = 0.0;

@@ -90,6 +90,8 @@ struct ServiceEstimates {
   /// Runs with copies, in which several failures were made to meet, if these tell downtime, outages
   /// and causes; else 0.
   std::uint64_t runs_with_copies = 0;
+  /// With copies: share of the downtime by sets of failures towards which nothing was forced.
+  Estimate unlisted_share{0.0, 0.0, 0.0};
   Estimate unavailability;
   Estimate availability;
   Estimate nines;  ///< infinite where no downtime was seen
@@ -102,7 +104,8 @@ struct ServiceEstimates {
   double longest_outage_s = 0.0;
   std::optional<Estimate> time_between_s;  ///< mean up time between outages
   std::optional<Quantiles> time_between_quantiles_s;
-  Estimate no_outage;  ///< probability of a run without an outage
+  Estimate no_outage;       ///< probability of a run without an outage
+  double any_outage = 0.0;  ///< with copies: 1 less that, with all its digits
   std::vector<std::pair<std::uint64_t, Estimate>> outages_law;  ///< P(N = n), n from 0
   std::optional<Estimate> first_outage_s;  ///< mean time, where every run has had one
   std::optional<Quantiles> first_outage_quantiles_s;
@@ -140,9 +143,16 @@ inline bool rests_on_few_runs(const ServiceEstimates& s) {
          s.carried_by_runs < few;
 }
 
+/// Whether copies have met sets of failures by luck alone, so that other sets may be missing.
+inline bool has_unlisted_sets(const ServiceEstimates& s) { return s.unlisted_share.value > 0.01; }
+
+/// In how many runs one has an outage, to three digits; none: more than one run in 100 has, or too
+/// few runs tell.
+std::optional<double> runs_to_an_outage(const ServiceEstimates& s);
+
 /// Whether its downtime may lie beyond its interval more often than the confidence says.
 inline bool is_too_narrow(const ServiceEstimates& s) {
-  return !s.seldom.empty() || rests_on_few_runs(s);
+  return !s.seldom.empty() || rests_on_few_runs(s) || has_unlisted_sets(s);
 }
 /// About how many runs it takes until its interval is wide enough; 0: it is now.
 double runs_past_doubt(const ServiceEstimates& s, double horizon_s);
@@ -200,9 +210,9 @@ enum class Detail : unsigned char {
 
 Estimates estimate(const System& system, const Experiment& experiment, const RunsSummary& summary,
                    Detail detail = Detail::all);
-/// The same where some runs had copies: these tell downtime, outages and causes where they know
-/// them better.
-Estimates estimate(const System& system, const Experiment& experiment, const Outcome& outcome);
+/// The same where some runs had copies: these tell each figure that they know better.
+Estimates estimate(const System& system, const Experiment& experiment, const Outcome& outcome,
+                   Detail detail = Detail::all);
 
 /// Of the service that is down most, in service hours where only these count.
 double least_availability(const std::vector<ServiceEstimates>& services);

@@ -12,16 +12,11 @@
 #include "engine/measure/interval.hpp"
 #include "models/measures/close_look.hpp"
 #include "models/measures/tallies.hpp"
-#include "studies/copies/copies.hpp"
-#include "studies/estimates.hpp"
-#include "studies/measures.hpp"
-#include "studies/seldom.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::uint64_t kFewestRunsWithOutage = 100;  // before --precision is judged
-constexpr std::uint32_t kPilotRuns = 0xC0000000U;     // pilot runs are numbered from here
+constexpr std::uint32_t kFirstPilotRun = 0xC0000000U;  // pilot runs are numbered from here
 constexpr std::size_t kPilotBins = 500;
 constexpr double kFewestPilots = 16.0;
 constexpr double kOfOnePilotRun = 0.4;  // of all events of the pilot, at most
@@ -244,7 +239,7 @@ double events_of_pilot(const Model& model, const Experiment& experiment) {
   constexpr double kOfTheTime = 0.02;  // shows how fast the model is
   const Deadline deadline(experiment.interrupted, kOfTheTime * *experiment.time_limit_s);
   Simulator simulator(model, {experiment.seed, Start::equilibrium, experiment.width});
-  simulator.begin(kPilotRuns);
+  simulator.begin(kFirstPilotRun);
   advance(simulator, std::numeric_limits<double>::max(), slice_s(model), deadline.cancelled());
   const double events = simulator.now().now_s * model.event_rate();
   return std::min(experiment.pilot_events, 10.0 * events / (kFewestPilots * kOfOnePilotRun));
@@ -268,7 +263,7 @@ void find_end_of_transient(const System& system, const Experiment& experiment,
   if (limit_s) *limit_s *= 0.5;  // should it take longer than it seemed
   const Deadline deadline(experiment.interrupted, limit_s);
   for (std::uint32_t r = 0; r < runs; ++r) {
-    simulator.begin(kPilotRuns + r);
+    simulator.begin(kFirstPilotRun + r);
     if (!advance(simulator, span_s, slice_s(model), deadline.cancelled())) break;
     simulator.end();
   }
@@ -394,31 +389,6 @@ class CanGoDown {
 
 }  // namespace
 
-bool precise_enough(const System& system, const Experiment& experiment, const RunsSummary& summary,
-                    const Topology* topology) {
-  const auto is_narrow = [&](const Estimate& e) {
-    return 0.5 * (e.high - e.low) <= *experiment.precision * e.value;
-  };
-  const std::string& of = experiment.precision_of;
-  if (of == "unavailability" || of == "outages_per_year" || of == "outage_duration_s") {
-    return std::all_of(
-               summary.services.begin(), summary.services.end(),
-               [&](const ServiceSummary& service) {
-                 return service.runs_with_outage >= kFewestRunsWithOutage &&
-                        is_narrow(estimate_for_precision(system, experiment, summary, service));
-               }) &&
-           (topology == nullptr || experiment.ends_in_doubt ||
-            runs_past_doubt(*topology, system, experiment, summary) == 0);
-  }
-  const auto all = estimates_of(estimate(system, experiment, summary), of);
-  if (all.empty()) {
-    throw std::invalid_argument(fmt::format("precision of {}: nothing in the topology has it", of));
-  }
-  return std::all_of(all.begin(), all.end(), [&](const std::optional<Estimate>& e) {
-    return e && e->value > 0 && is_narrow(*e);
-  });
-}
-
 std::optional<std::size_t> mser5(const std::vector<double>& series) {
   constexpr std::size_t kBatch = 5;
   std::vector<double> means;
@@ -482,89 +452,6 @@ WarmUp prepare(const System& system, const Experiment& experiment) {
 std::unique_ptr<BlockWorker> make_worker(const System& system, const Experiment& experiment,
                                          const WarmUp& warm_up) {
   return std::make_unique<Worker>(system, experiment, warm_up);
-}
-
-namespace {
-
-/// What the runs have taken, in events: to begin and end a run takes as long as some.
-double work_of(const RunsSummary& summary) {
-  return static_cast<double>(summary.events) + 10.0 * static_cast<double>(summary.runs);
-}
-constexpr double kMostWork = 2e7;  ///< some seconds of one core
-
-bool is_known(const Estimates& estimates) {
-  return std::all_of(estimates.services.begin(), estimates.services.end(), [](const auto& s) {
-    const Estimate& u = s.unavailability;
-    return 0.5 * (u.high - u.low) <= kKnown * u.value;
-  });
-}
-
-/// How many more runs are worth it where nobody has said a number: none if the downtime would not
-/// be known by the time they have taken long.
-std::uint64_t more_runs(const System& system, const Experiment& judged, const RunsSummary& summary,
-                        const Topology* topology) {
-  const auto runs = static_cast<double>(summary.runs);
-  double wanted = topology != nullptr ? runs_past_doubt(*topology, system, judged, summary) : 0.0;
-  for (const ServiceSummary& service : summary.services) {
-    const Estimate e = estimate_for_precision(system, judged, summary, service);
-    const double too_wide = 0.5 * (e.high - e.low) / (*judged.precision * e.value);
-    wanted = std::max(wanted, runs * too_wide * too_wide);
-  }
-  const double affordable = runs * kMostWork / work_of(summary);
-  return wanted <= affordable ? static_cast<std::uint64_t>(std::max(0.5 * runs, wanted - runs)) : 0;
-}
-
-}  // namespace
-
-Outcome run_experiment(const System& system, const Experiment& experiment,
-                       const std::function<void(const Progress&)>& progress,
-                       const Topology* topology) {
-  Outcome outcome;
-  const auto begun = std::chrono::steady_clock::now();
-  outcome.warm_up = prepare(system, experiment);
-  BlocksPlan plan;
-  plan.runs = experiment.runs;
-  plan.threads = experiment.threads;
-  plan.interrupted = experiment.interrupted;
-  if (experiment.time_limit_s) {
-    const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begun;
-    plan.time_limit_s = std::max(0.0, *experiment.time_limit_s - spent.count());
-  }
-  outcome.summary.services.resize(system.services.size());
-  outcome.summary.groups.resize(system.groups.size());
-  Experiment judged = experiment;
-  if (experiment.as_needed) judged.precision = kKnown;
-  const auto is_precise = [&] { return precise_enough(system, judged, outcome.summary, topology); };
-  const auto merge = [&](const Summary& block, std::uint32_t) {
-    const auto& found = static_cast<const RunsSummary&>(block);
-    outcome.summary.merge(found);
-    const std::uint64_t at_most = plan.first_run + plan.runs;
-    if (progress) progress({outcome.summary.runs, at_most, &outcome.summary, &found});
-  };
-  const auto enough = [&](std::uint64_t) {
-    const bool asked = experiment.as_needed ? work_of(outcome.summary) >= 0.25 * kMostWork
-                                            : experiment.precision.has_value();
-    return asked && is_precise();
-  };
-  const auto worker = [&] { return make_worker(system, experiment, outcome.warm_up); };
-  for (;;) {
-    outcome.stopped_by = run_blocks(plan, worker, merge, enough).stopped_by;
-    if (!experiment.as_needed || outcome.stopped_by != StoppedBy::runs) break;
-    if (is_precise()) {
-      if (plan.first_run > 0) outcome.stopped_by = StoppedBy::precision;
-      break;
-    }
-    if (!experiment.plain && !outcome.copies) {
-      outcome.copies = run_with_copies(system, experiment, outcome.warm_up);
-      if (topology != nullptr)
-        outcome.in_doubt = doubts(*topology, system, judged, outcome.summary);
-      if (is_known(estimate(system, experiment, outcome))) break;
-    }
-    plan.first_run += plan.runs;
-    plan.runs = more_runs(system, judged, outcome.summary, topology);
-    if (plan.runs == 0) break;
-  }
-  return outcome;
 }
 
 }  // namespace nines

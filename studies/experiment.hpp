@@ -31,7 +31,8 @@ struct Experiment {
   /// More runs than `runs` where the downtime is not known to `kKnown`, and fewer where it is known
   /// long before: a few seconds of work.
   bool as_needed = false;
-  bool plain = false;  ///< no copies of runs, however rare outages are
+  /// Runs with copies follow where plain runs leave rare outages or losses in doubt.
+  bool with_copies = false;
   double confidence = 0.95;
   std::optional<double> time_limit_s;
   Width width = Width::automatic;
@@ -59,6 +60,8 @@ struct Progress {
   std::uint64_t runs_at_most = 0;
   const RunsSummary* so_far = nullptr;
   const RunsSummary* block = nullptr;  ///< the one that has come last
+  /// None: `block` is of plain runs. 0: copies were found to be of no use, and `block` is empty.
+  std::optional<std::uint64_t> runs_with_copies = {};
 };
 
 /// What `nines run` asks of a topology: its objectives, with all else as it is by default.
@@ -71,23 +74,20 @@ WarmUp prepare(const System& system, const Experiment& experiment);
 
 inline constexpr double kKnown = 0.1;  ///< half-width of an interval, as a share of the figure
 
-/// Whether every estimate of that measure is as precise as the experiment asks; to be asked at the
-/// block counts of `next_look` only. Of a service, an interval that is too narrow is not precise:
-/// `topology` tells what the runs may have missed; none: nobody looks. Throws std::invalid_argument
-/// if nothing has the measure.
-bool precise_enough(const System& system, const Experiment& experiment, const RunsSummary& summary,
-                    const Topology* topology);
-
 /// Simulates blocks of the runs of an experiment; what it gives is a RunsSummary. All three must
 /// outlive it.
 std::unique_ptr<BlockWorker> make_worker(const System& system, const Experiment& experiment,
                                          const WarmUp& warm_up);
 
 /// Throws std::invalid_argument if a service can never go down and the runs were to last until it
-/// does, and EndlessLoop from the simulator. `topology`: see `precise_enough`.
+/// does, and EndlessLoop from the simulator. `topology`: see stopping.hpp.
 Outcome run_experiment(const System& system, const Experiment& experiment,
                        const std::function<void(const Progress&)>& progress = {},
                        const Topology* topology = nullptr);
+
+/// Adds runs with copies to an outcome until `has_enough_copies`; none where they are of no use.
+void run_with_copies(const System& system, const Experiment& experiment, const Topology* topology,
+                     Outcome& outcome, const std::function<void(const Progress&)>& progress = {});
 
 /// The end of the initial transient of a series: MSER-5 (White, Cobb, Spratt, "A comparison of five
 /// steady-state truncation heuristics for simulation", WSC 2000). The number of values to drop, a

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "topologies/structure/structure.hpp"
 
@@ -201,31 +202,61 @@ class Expected {
   double run_s_;
 };
 
+std::size_t count_fallible(const Topology& topology) {
+  return static_cast<std::size_t>(std::count_if(
+      topology.components.begin(), topology.components.end(),
+      [](const TopologyComponent& c) { return !c.settings->table("failures").empty(); }));
+}
+
+/// None: the topology is too large, or the service is a part of another.
+std::optional<Structure> small_structure(const Topology& topology, const CompiledService& service,
+                                         std::size_t fallible) {
+  const auto of = std::find_if(topology.services.begin(), topology.services.end(),
+                               [&](const TopologyService& t) { return t.name == service.name; });
+  if (fallible > kMostElements || service.part_of || of == topology.services.end())
+    return std::nullopt;
+  StructureQuestion question;
+  question.order = fallible > kMostForThree ? 2 : 3;
+  question.most_sets = kMostCuts;
+  question.probabilities = false;
+  return structure_of(topology, static_cast<std::size_t>(of - topology.services.begin()), question);
+}
+
 }  // namespace
+
+std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
+                                   std::size_t service) {
+  const std::optional<Structure> structure =
+      small_structure(topology, system.services[service], count_fallible(topology));
+  if (!structure) return {};
+  std::vector<CutSet> cuts;
+  for (const ElementSet& elements : structure->cuts.sets) {
+    std::set<std::uint32_t> cut;
+    for (const std::uint32_t e : elements) {
+      cut.insert(
+          static_cast<std::uint32_t>(system.components[structure->elements[e].component].id));
+    }
+    if (cut.contains(static_cast<std::uint32_t>(kNone<ComponentId>))) continue;
+    cuts.emplace_back(cut.begin(), cut.end());
+  }
+  return cuts;
+}
 
 void note_seldom_seen(const Topology& topology, const System& system, const Experiment& experiment,
                       const RunsSummary& summary, Estimates& estimates) {
   if (summary.runs == 0 || !topology.faults.empty()) return;
   const auto runs = static_cast<double>(summary.runs);
-  const auto fallible = static_cast<std::size_t>(std::count_if(
-      topology.components.begin(), topology.components.end(),
-      [](const TopologyComponent& c) { return !c.settings->table("failures").empty(); }));
+  const std::size_t fallible = count_fallible(topology);
   if (fallible > kMostElements) return;
   const Expected expected(topology, system, experiment, summary);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     ServiceEstimates& ours = estimates.services[s];
-    const auto of = std::find_if(topology.services.begin(), topology.services.end(),
-                                 [&](const TopologyService& t) { return t.name == ours.name; });
-    if (ours.none_seen || ours.runs_with_copies > 0 || ours.part_of ||
-        of == topology.services.end())
-      continue;
-    StructureQuestion question;
-    question.order = fallible > kMostForThree ? 2 : 3;
-    question.most_sets = kMostCuts;
-    question.probabilities = false;
-    const auto number = static_cast<std::size_t>(of - topology.services.begin());
+    if (ours.none_seen || ours.runs_with_copies > 0) continue;
+    const std::optional<Structure> structure =
+        small_structure(topology, system.services[s], fallible);
+    if (!structure) continue;
     const ServiceSummary& seen = summary.services[s];
-    Expected::Held held = expected.held(structure_of(topology, number, question), seen);
+    Expected::Held held = expected.held(*structure, seen);
     ours.explained = held.explained;
     const double spread_s2 = spread_of(seen.down, runs);
     if (!(held.missing_s2 > 0)) continue;

@@ -7,6 +7,11 @@
 
 namespace nines {
 
+/// The minimal cut sets of a service that are found within milliseconds, each in the order of its
+/// components: of up to three parts, in large topologies of two, or none.
+std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
+                                   std::size_t service);
+
 /// Holds the downtime of each service against what its minimal cut sets let expect. Where failures
 /// that should have come only a few times in all runs have too little part in what was seen, the
 /// interval is narrower than it ought to be: they are noted as `ServiceEstimates::seldom`, those

@@ -62,7 +62,10 @@ BlocksOutcome run_blocks(const BlocksPlan& plan,
   oneapi::tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
   std::uint64_t next = 0;    // of the serial input stage
   std::uint64_t merged = 0;  // of the serial output stage
+  // Runs that go on from earlier ones are looked at where one plan for all would be.
+  const std::uint64_t before = plan.first_run / kRunsPerBlock;
   std::uint64_t look = next_look(0);
+  while (look <= before) look = next_look(look);
   bool prefix_ended = false;
   bool precise = false;
   BlocksOutcome outcome;
@@ -97,8 +100,8 @@ BlocksOutcome run_blocks(const BlocksPlan& plan,
       return;
     }
     ++merged;
-    if (merged == look) {
-      look = next_look(merged);
+    if (before + merged == look) {
+      look = next_look(look);
       if (enough(outcome.runs)) {
         prefix_ended = true;
         precise = true;

@@ -63,6 +63,11 @@ class Simulator final : public Context {
   void copy_from(const Simulator& other, std::uint64_t branch);
   /// Gives a life or a repair that is under way another end: after so much more of its time.
   void end_after(ModeId mode, double left_s);
+  /// From now on this share of the choices that have unlikely outcomes takes one of those. The
+  /// weight of the state makes up for it.
+  void favour_unlikely(double share) { favoured_ = share; }
+  /// Number of such choices while any were favoured.
+  std::uint64_t unlikely_choices() const { return unlikely_choices_; }
   /// Lets every event before `until_s` happen, then stands at `until_s`. False if an observer has
   /// asked to stop, or `cancelled` became true: then the run stands at the instant of that.
   bool advance(double until_s, const std::atomic<bool>* cancelled = nullptr);
@@ -234,6 +239,9 @@ class Simulator final : public Context {
   std::uint64_t events_ = 0;
   std::uint64_t woken_ = 0;
   int at_instant_ = 0;
+  double favoured_ = 0.0;
+  std::uint64_t unlikely_choices_ = 0;
+  std::vector<double> favoured_weights_;
 
   // Tables for the loop, made from the model.
   std::vector<ModeRow> modes_;

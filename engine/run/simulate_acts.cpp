@@ -1,6 +1,8 @@
 // What handlers may do to a simulated run: the acts of the contract's Context; and forks.
 #include <algorithm>
+#include <cmath>
 #include <limits>
+#include <numeric>
 
 #include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
@@ -160,7 +162,22 @@ void Simulator::set(CellId id, int value) {
 }
 
 std::size_t Simulator::choose(std::span<const double> weights) {
-  return pick(weights, reaction_unit());
+  if (favoured_ == 0) return pick(weights, reaction_unit());
+  constexpr double kUnlikely = 0.01;
+  const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
+  const auto is_unlikely = [&](double weight) { return weight > 0 && weight < kUnlikely * all; };
+  const auto unlikely =
+      static_cast<double>(std::count_if(weights.begin(), weights.end(), is_unlikely));
+  if (unlikely == 0) return pick(weights, reaction_unit());
+  ++unlikely_choices_;
+  favoured_weights_.clear();
+  for (const double weight : weights) {
+    favoured_weights_.push_back(
+        std::lerp(weight, is_unlikely(weight) ? all / unlikely : 0.0, favoured_));
+  }
+  const std::size_t chosen = pick(favoured_weights_, reaction_unit());
+  state_.weight *= weights[chosen] / favoured_weights_[chosen];
+  return chosen;
 }
 
 void Simulator::earn(MeasureId measure, Amount amount) {

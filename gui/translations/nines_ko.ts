@@ -712,6 +712,10 @@
         <translation>빼기</translation>
     </message>
     <message>
+        <source>as needed</source>
+        <translation>필요한 만큼</translation>
+    </message>
+    <message>
         <source>runs of 1 year each</source>
         <translation>1년짜리 실행 횟수</translation>
     </message>
@@ -1993,6 +1997,18 @@
         <source>&lt;b&gt;%1&lt;/b&gt; a year</source>
         <comment>times</comment>
         <translation>연간 &lt;b&gt;%1회&lt;/b&gt;</translation>
+    </message>
+    <message>
+        <source>%1 of it is by sets of failures that were not foreseen: others may be missing, and the interval too narrow</source>
+        <translation>그중 %1는 예상하지 못한 고장 조합 때문입니다. 빠진 조합이 더 있을 수 있어 구간이 너무 좁을 수 있습니다</translation>
+    </message>
+    <message>
+        <source>one year in %1 has an outage</source>
+        <translation>%1년에 한 해꼴로 장애 발생</translation>
+    </message>
+    <message>
+        <source>one run in %1 has an outage</source>
+        <translation>실행 %1번에 한 번꼴로 장애 발생</translation>
     </message>
     <message>
         <source>one year in 20 above %1</source>

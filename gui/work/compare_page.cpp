@@ -44,9 +44,9 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
   auto* add_file = new QPushButton;
   auto* add_library = new QPushButton;
   auto* remove = new QPushButton;
+  constexpr int kFewestCompared = 640;
   runs_ = new QSpinBox;
-  runs_->setRange(640, 100'000'000);
-  runs_->setValue(10'000);
+  runs_->setRange(kFewestCompared - 1, 100'000'000);  // the lowest value: as many as it takes
   runs_->setGroupSeparatorShown(true);
   auto* runs_label = new QLabel;
   runs_label->setBuddy(runs_);
@@ -87,6 +87,7 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
     add_library->setText(tr("Add from the library…"));
     remove->setText(tr("Remove"));
     runs_label->setText(tr("runs of 1 year each"));
+    runs_->setSpecialValueText(tr("as needed"));
     runs_->setAccessibleName(tr("Number of runs"));
     start_->setText(running() ? tr("Stop") : tr("Compare"));
     list_->setAccessibleName(tr("Designs; the first is compared with the others"));
@@ -268,14 +269,15 @@ void ComparePage::start() {
   comparison_.reset();
   show_designs();
   Experiment experiment = experiment_for(*designs_.front().topology);
-  experiment.runs = static_cast<std::uint64_t>(runs_->value());
+  experiment.with_copies = runs_->value() == runs_->minimum();
+  if (!experiment.with_copies) experiment.runs = static_cast<std::uint64_t>(runs_->value());
   experiment.threads = std::max(1U, usable_cores() - 1);
   task_.start([this, designs = designs_, experiment](const std::atomic<bool>& cancelled) {
     std::vector<std::unique_ptr<System>> systems;
     std::vector<Design> asked;
     for (const Listed& design : designs) {
       systems.push_back(compile(*design.topology));
-      asked.push_back({design.name.toStdString(), systems.back().get()});
+      asked.push_back({design.name.toStdString(), systems.back().get(), design.topology.get()});
     }
     Experiment own = experiment;
     own.interrupted = &cancelled;

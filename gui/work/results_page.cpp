@@ -254,7 +254,7 @@ std::size_t ResultsPage::service() const {
 
 Experiment ResultsPage::asked(const Topology& topology) const {
   Experiment experiment = experiment_for(topology);
-  experiment.as_needed = runs_->value() == 0;
+  experiment.as_needed = experiment.with_copies = runs_->value() == 0;
   if (!experiment.as_needed) experiment.runs = static_cast<std::uint64_t>(runs_->value());
   experiment.seed = static_cast<std::uint64_t>(seed_->value());
   const Parsed<double> horizon =
@@ -405,10 +405,23 @@ void ResultsPage::show_score() {
       warn(tr("%1 of %2 runs make most of the downtime: rarer, longer outages may be missing, and "
               "the interval too narrow. Simulate more runs.")
                .arg(whole(std::max(1.0, s.carried_by_runs)),
-                    whole(static_cast<double>(result_->outcome.summary.runs))));
+                    whole(s.runs_with_copies > 0 ? static_cast<double>(s.runs_with_copies)
+                                                 : s.runs)));
     }
-    row(QString(), (per.run ? tr("one run in 20 above %1") : tr("one year in 20 above %1"))
-                       .arg(duration(s.downtime_quantiles_s.p95.value)));
+    if (has_unlisted_sets(s)) {
+      warn(tr("%1 of it is by sets of failures that were not foreseen: others may be missing, and "
+              "the interval too narrow")
+               .arg(quantity(s.unlisted_share.value, Quantity::share)));
+    }
+    if (const std::optional<double> in = runs_to_an_outage(s)) {
+      const bool yearly = std::fabs(result_->experiment.horizon_s - kYear_s) < 1.0;
+      row(QString(),
+          (yearly ? tr("one year in %1 has an outage") : tr("one run in %1 has an outage"))
+              .arg(*in < 1e15 ? whole(*in) : number(*in)));
+    } else {
+      row(QString(), (per.run ? tr("one run in 20 above %1") : tr("one year in 20 above %1"))
+                         .arg(duration(s.downtime_quantiles_s.p95.value)));
+    }
     row(tr("outages"), (per.run ? tr("<b>%1</b> a run", "times") : tr("<b>%1</b> a year", "times"))
                            .arg(number(s.outages_per_year.value)));
     if (s.outage_length_quantiles_s) {

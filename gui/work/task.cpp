@@ -201,7 +201,9 @@ void RunJob::start(const std::shared_ptr<const Topology>& topology, const Experi
             if (now < next || !shared->shown) return;
             Outcome so_far;
             so_far.summary = *progress.so_far;
-            tell(std::make_shared<RunResult>(follower.snapshot(std::move(so_far))), false);
+            auto result = std::make_shared<RunResult>(follower.snapshot(std::move(so_far)));
+            if (progress.runs_with_copies) result->experiment.runs = progress.runs_done;  // no more
+            tell(std::move(result), false);
             const Clock::time_point after = Clock::now();
             next =
                 after + std::max<Clock::duration>(kBetweenUpdates, kSnapshotShare * (after - now));

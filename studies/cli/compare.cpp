@@ -19,7 +19,8 @@ namespace {
 
 struct CompareOptions {
   std::vector<std::string> files;
-  std::uint64_t runs = 10'000;
+  std::uint64_t runs = 0;  ///< 0: not given
+  bool plain = false;
   std::string horizon;
   std::string seed = "1";
   std::string confidence = "95%";
@@ -60,7 +61,8 @@ Candidates load_all(const std::vector<std::string>& files) {
   }
   for (std::size_t i = 0; i < all.topologies.size(); ++i) {
     all.systems.push_back(compile(all.topologies[i]));
-    all.designs.push_back({name_of(all.topologies, all.files, i), all.systems.back().get()});
+    all.designs.push_back(
+        {name_of(all.topologies, all.files, i), all.systems.back().get(), &all.topologies[i]});
   }
   return all;
 }
@@ -91,7 +93,8 @@ void warn_of_missing(const Candidates& all) {
 Experiment experiment_of(const CompareOptions& options, const Topology& first) {
   Experiment experiment = experiment_for(first);
   experiment.questions = {};  // objectives are each topology's own: `nines run` judges them
-  experiment.runs = options.runs;
+  if (options.runs != 0) experiment.runs = options.runs;
+  experiment.with_copies = options.runs == 0 && !options.plain;
   experiment.seed = seed_option(options.seed);
   experiment.threads = options.threads;
   experiment.confidence = fraction_option("--confidence", options.confidence);
@@ -152,6 +155,7 @@ void add_compare(Command& program) {
   command.option("--horizon", options->horizon, "Length of each run (1y)");
   command.option("--seed", options->seed, "Seed of the random numbers (1)");
   add_threads(command, options->threads);
+  add_plain(command, options->plain);
   command.option("--confidence", options->confidence, "Confidence of the intervals (95%)");
   command.flag("--json", options->look.json, "Print JSON");
   command.flag("--csv", options->look.csv, "Print the differences as CSV").excludes("--json");

@@ -157,8 +157,10 @@ std::string designs_table(const ReportParts& parts, const std::string& service) 
       continue;
     }
     const Estimates told = of_years(design.estimates, per.years());
+    std::uint64_t with_copies = 0;
     for (const ServiceEstimates& s : told.services) {
       if (s.name != service) continue;
+      with_copies = s.runs_with_copies;
       any_too_narrow = any_too_narrow || is_too_narrow(s);
       out += s.none_seen ? fmt::format("<td>≥ {:.2f}</td>", s.nines.low)
                          : cell(s.nines, [](double x) { return fmt::format("{:.2f}", x); });
@@ -175,7 +177,8 @@ std::string designs_table(const ReportParts& parts, const std::string& service) 
       out += cell(lost, number);
     }
     if (costs) out += told.costs ? cell(told.costs->all, money) : "<td></td>";
-    out += fmt::format("<td>{}</td></tr>", grouped(design.runs));
+    out += fmt::format("<td>{}{}</td></tr>", grouped(design.runs),
+                       with_copies > 0 ? " and " + grouped(with_copies) + " with copies" : "");
   }
   out += "</tbody></table></div>\n";
   if (any_too_narrow) {

@@ -102,4 +102,8 @@ void add_color(Command& command, Look& look) {
       .one_of({"auto", "always", "never"});
 }
 
+void add_plain(Command& command, bool& plain) {
+  command.flag("--plain", plain, "Simulate no copies in which rare failures are made to meet");
+}
+
 }  // namespace nines::cli

@@ -65,4 +65,7 @@ void add_study(Command& program);
 void add_plan(Command& program);
 void add_compare(Command& program);
 
+/// --plain: no runs with copies.
+void add_plain(Command& command, bool& plain);
+
 }  // namespace nines::cli

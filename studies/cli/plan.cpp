@@ -25,6 +25,7 @@ struct PlanOptions {
   std::string study;
   std::string seed;
   unsigned threads = 0;
+  bool plain = false;
   Look look;
 };
 
@@ -284,6 +285,7 @@ std::string chosen_text(const Study& study, const PlanResult& result, const Pain
     if (s.part_of) continue;
     out += fmt::format("  {}: down {} a year ({})\n", s.name, duration(s.downtime_per_year_s.value),
                        interval_of(s));
+    if (is_too_narrow(s)) out += "  " + paint.warm(kTooNarrowWords) + "\n";
   }
   if (const std::optional<Estimate> met = years_met(chosen)) {
     out += fmt::format("  the availability objective is met in {}\n",
@@ -380,6 +382,7 @@ int plan(const PlanOptions& options) {
   }
   std::optional<LoadedStudy> loaded = load_study_or_say(options.study);
   if (!loaded) return kBadInput;
+  loaded->texts.plain = options.plain;
   if (!options.seed.empty()) loaded->study->experiment.seed = seed_option(options.seed);
   StatusLine status(!options.look.quiet && isatty(STDERR_FILENO) != 0,
                     wants_color(options.look.color, STDERR_FILENO));
@@ -421,6 +424,7 @@ void add_plan(Command& program) {
   command.option("study", options->study, "Study: a file, or a name of the library").required();
   command.option("--seed", options->seed, "Seed, in place of the one in the study");
   add_threads(command, options->threads);
+  add_plain(command, options->plain);
   command.flag("--json", options->look.json, "Print JSON");
   command.flag("--csv", options->look.csv, "Print all designs as CSV").excludes("--json");
   command.flag("--quiet", options->look.quiet, "Show no progress");

@@ -27,9 +27,11 @@ void ProgressBar::show(const Progress& progress) {
   const int filled = static_cast<int>(std::floor(std::min(1.0, done) * kWidth));
   std::string bar;
   for (int i = 0; i < kWidth; ++i) bar += i < filled ? "━" : "╌";
-  const std::string left = experiment_.precision
-                               ? "until precise"
-                               : duration(spent_s * (1.0 - done) / std::max(done, 1e-9)) + " left";
+  const std::string left =
+      progress.runs_with_copies
+          ? fmt::format("and {} with copies", grouped(*progress.runs_with_copies))
+      : experiment_.precision ? "until precise"
+                              : duration(spent_s * (1.0 - done) / std::max(done, 1e-9)) + " left";
   const Paint paint(color_);
   say("\r\x1b[K{} {} runs  {}", paint.good(bar), grouped(progress.runs_done), paint.faint(left));
   std::fflush(stderr);

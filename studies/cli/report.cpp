@@ -121,7 +121,10 @@ Json service_json(const ServiceEstimates& s) {
         {{"cause", b.names.front()}, {"share", json_of(b.share)}});
   }
   if (s.none_seen) json["no_downtime_seen"] = true;
-  if (s.runs_with_copies > 0) json["runs_with_copies"] = s.runs_with_copies;
+  if (s.runs_with_copies > 0) {
+    json["runs_with_copies"] = s.runs_with_copies;
+    json["unlisted_share"] = json_of(s.unlisted_share);
+  }
   if (!s.seldom.empty()) json["seldom_seen"] = Json::array();
   for (const SeldomSeen& one : s.seldom) {
     json["seldom_seen"].push_back(

@@ -215,6 +215,7 @@ std::string first_outage_text(const ServiceEstimates& s, const Paint& paint) {
 /// How to see more of what is rare: a precision that was reached without it does not help.
 std::string more_runs(const Report& report, const ServiceEstimates& s) {
   if (!report.experiment.precision) return "Add --precision 5%";
+  if (s.runs_with_copies > 0) return "Allow more time";
   const double enough = runs_past_doubt(s, report.experiment.horizon_s);
   const double digit = std::pow(10.0, std::floor(std::log10(std::max(1.0, enough))));
   return fmt::format("Take --runs {:.0f} instead", std::ceil(enough / digit) * digit);
@@ -225,16 +226,15 @@ std::string spread_text(const Report& report, const ServiceEstimates& s, const P
   const bool yearly = std::fabs(report.experiment.horizon_s - kYear_s) < 1.0;
   const Quantiles& years = s.downtime_quantiles_s;
   const char* const one = yearly ? "year" : "run";
-  if (s.runs_with_copies > 0 && !(years.p99.value > 0)) {
-    // Rare outages come as those of Poisson do.
-    const double expected = s.outages_per_year.value * report.experiment.horizon_s / kYear_s;
-    const double in = -1.0 / std::expm1(-expected);
-    const double digit = std::pow(10.0, std::max(0.0, std::floor(std::log10(in)) - 2.0));
-    return row(
-        "",
+  if (const std::optional<double> in = runs_to_an_outage(s)) {
+    std::string words =
         fmt::format("one {} in {} has an outage", one,
-                    in < 1e15 ? grouped(static_cast<std::uint64_t>(std::round(in / digit) * digit))
-                              : number(in)));
+                    *in < 1e15 ? grouped(static_cast<std::uint64_t>(*in)) : number(*in));
+    if (const auto& lengths = s.outage_length_quantiles_s;
+        lengths && std::isfinite(lengths->p50.value)) {
+      words += "; half of them are longer than " + duration(lengths->p50.value);
+    }
+    return row("", words);
   }
   std::string out;
   const char* const scaled = yearly || report.estimates.per.run ? "" : " a year";
@@ -274,6 +274,12 @@ std::string downtime_text(const Report& report, const ServiceEstimates& s, const
                        std::max(1.0, s.carried_by_runs))));
     out +=
         row("", paint.warm("may be missing, and the interval too narrow. " + more_runs(report, s)));
+  }
+  if (has_unlisted_sets(s)) {
+    out += row("", paint.warm(fmt::format(
+                       "{} % of it is by sets of failures that were not foreseen: others",
+                       whole_percent(s.unlisted_share.value))));
+    out += row("", paint.warm("may be missing, and the interval too narrow"));
   }
   out += spread_text(report, s, paint);
   out += row("outages", fmt::format("{} {}{}", number(s.outages_per_year.value), per,
@@ -467,10 +473,14 @@ std::string head_text(const Report& report, const Paint& paint, double seconds) 
   const Experiment& experiment = report.experiment;
   const StoppedBy stopped_by = report.outcome.stopped_by;
   const std::string runs = counted(report.outcome.summary.runs, "run");
+  const auto& copies = report.outcome.copies;
+  const std::string besides =
+      copies ? fmt::format(" and {} with copies", grouped(copies->runs)) : "";
   const std::string head =
       experiment.questions.until_first_outage
           ? fmt::format("{} until the first outage, seed {}", runs, experiment.seed)
-          : fmt::format("{} of {}, seed {}", runs, span(experiment.horizon_s), experiment.seed);
+          : fmt::format("{} of {}{}, seed {}", runs, span(experiment.horizon_s), besides,
+                        experiment.seed);
   std::string out = fmt::format("{}   {}   {}\n", paint.bold(report.topology.name), head,
                                 paint.faint(fmt::format("{:.1f} s", seconds)));
   if (!report.topology.title.empty()) out += paint.faint(report.topology.title) + "\n";

@@ -102,6 +102,7 @@ Json definitions() {
       {"seldom_seen", list_of(object({{"set", names}, {"every_s", number}, {"share", number}},
                                      {"set", "every_s", "share"}))},
       {"runs_with_copies", {{"type", "integer"}}},
+      {"unlisted_share", estimate},
       {"no_downtime_seen", {{"const", true}}}};
   for (const ServiceMeasure& measure : service_measures()) {
     service[measure.key] = schema_of(measure);

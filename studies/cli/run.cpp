@@ -75,10 +75,10 @@ void set_horizon(const RunOptions& options, const Topology& topology, Experiment
 void set_runs(const RunOptions& options, Experiment& e) {
   // With a stopping rule, the number of runs is up to the rule unless it is given too.
   e.runs = options.runs != 0 ? options.runs : e.precision || e.time_limit_s ? kMostRuns : e.runs;
-  e.as_needed = options.runs == 0 && !e.precision && !e.time_limit_s && options.until.empty() &&
-                options.experiment.empty() && options.input_samples == 0 &&
-                options.report.empty() && options.outcomes.empty();
-  e.plain = options.plain;
+  const bool is_open = options.runs == 0 && options.until.empty() && options.experiment.empty() &&
+                       options.input_samples == 0 && options.outcomes.empty();
+  e.as_needed = is_open && !e.precision && !e.time_limit_s && options.report.empty();
+  e.with_copies = is_open && !options.plain;
   if (e.runs > kMostRuns) throw UsageError(fmt::format("--runs: at most {}", kMostRuns));
 }
 
@@ -191,11 +191,12 @@ class RunStore {
     texts.topology_text = loaded.source.text();
     texts.files = loaded.files;
     texts.text = fmt::format(
-        "nines-study: 1\ntitle: \"{}\"\ntopology: \"{}\"\nruns: {}\nseed: {}\n"
+        "nines-study: 1\ntitle: \"{}\"\ntopology: \"{}\"\n{}seed: {}\n"
         "confidence: {} %\nsteady_state: {}\n",
         quoted(loaded.topology->title.empty() ? loaded.topology->name : loaded.topology->title),
-        quoted(texts.path), experiment.runs, experiment.seed, 100.0 * experiment.confidence,
-        experiment.steady_state);
+        quoted(texts.path),
+        experiment.with_copies ? "" : fmt::format("runs: {}\n", experiment.runs), experiment.seed,
+        100.0 * experiment.confidence, experiment.steady_state);
     texts.text += options.experiment.empty()
                       ? fmt::format("horizon: {}s\n", experiment.horizon_s)
                       : fmt::format("experiment: \"{}\"\n", quoted(options.experiment));
@@ -221,7 +222,10 @@ class RunStore {
   RunStore(const RunStore&) = delete;
   RunStore& operator=(const RunStore&) = delete;
 
-  void add(const RunsSummary& block, const System& system) {
+  void add(const Progress& progress, const System& system) {
+    const RunsSummary& block = *progress.block;
+    if (progress.runs_with_copies)
+      return store_->add({{0, next_with_copies_++, 0, to_bytes(block), {}}});
     store_->add({{0, next_++, static_cast<std::uint32_t>(block.runs), to_bytes(block),
                   laws_.fresh(block, system.services)}});
   }
@@ -247,6 +251,7 @@ class RunStore {
   std::optional<Store> store_;
   LawsInUse laws_;
   std::uint32_t next_ = 0;
+  std::uint32_t next_with_copies_ = kFirstBlockWithCopies;
 };
 
 std::optional<InputDoubt> doubt_of(const RunOptions& options, const Loaded& loaded,
@@ -328,7 +333,7 @@ int run(const RunOptions& options) {
   const auto follow = [&](const Progress& p) {
     take_time_to_stop();
     bar.show(p);
-    if (kept) kept->add(*p.block, *system);
+    if (kept) kept->add(p, *system);
   };
   const Outcome outcome = run_experiment(*system, experiment, follow, &*topology);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begun;
@@ -389,8 +394,7 @@ void add_run(Command& program) {
                "Replace each distribution by an exponential one of the same mean");
   command.flag("--untouched", options->untouched,
                "Leave out planned work, mistakes, surges and growth: failures alone");
-  command.flag("--plain", options->plain,
-               "Simulate no copies in which rare failures are made to meet");
+  add_plain(command, options->plain);
   command.option("--experiment", options->experiment,
                  "Simulate this experiment of the topology alone, once a run: does it hold?");
   command.flag("--check-exact", options->check_exact,

@@ -127,6 +127,7 @@ const std::map<std::string_view, const char*> kWords{
     {"runs", "Number of runs"},
     {"runs_with_copies",
      "Present where runs with copies tell downtime, outages and causes: how many there were"},
+    {"unlisted_share", "Share of the downtime by sets of failures that copies were not steered to"},
     {"runs_each", "Number of runs for each sample of the inputs"},
     {"samples", "Number of samples of the inputs"},
     {"schema_version", "Changes when what was there before is no longer so"},

@@ -37,6 +37,7 @@ struct StudyOptions {
   std::string out;
   std::uint64_t design = 0;
   bool no_figures = false;
+  bool plain = false;
   Look look;
 };
 
@@ -118,6 +119,7 @@ std::string packed(const LoadedStudy& loaded) {
     out.text(text);
   }
   out.count(t.ends_in_doubt ? 1 : 0);
+  out.count(t.plain ? 1 : 0);
   out.count(t.files.contents.size());
   for (const auto& [name, content] : t.files.contents) {
     out.text(name);
@@ -137,7 +139,8 @@ StudyTexts unpacked(const std::string& told) {
                             &texts.catalogue_path, &texts.catalogue_text}) {
     *text = in.text();
   }
-  texts.ends_in_doubt = in.size() != 0;
+  texts.ends_in_doubt = in.count() != 0;
+  texts.plain = in.count() != 0;
   for (std::size_t files = in.size(); files > 0; --files) {
     const std::string name = in.text();
     texts.files.contents[name] = std::make_shared<const std::string>(in.text());
@@ -200,6 +203,7 @@ Opened go_on(const StudyOptions& options, const std::string& path, LoadedStudy l
     const Store there = Store::open(path, Store::Access::read);
     const StudyTexts texts = there.texts();
     if (texts.text == loaded.texts.text && texts.topology_text == loaded.texts.topology_text) {
+      if (options.plain && !texts.plain) throw StoreError("it was begun without --plain");
       return open_again(again);
     }
     const LoadedStudy was = study_of(there);
@@ -251,6 +255,10 @@ Opened open_new(const StudyOptions& options) {
     return opened;
   }
   opened.loaded = std::move(*loaded);
+  if (options.plain) {
+    opened.loaded.texts.plain = true;
+    opened.loaded.study->experiment.with_copies = false;
+  }
   const std::string path =
       options.store.empty() ? opened.loaded.study->name + ".db" : options.store;
   if (::access(path.c_str(), F_OK) == 0) return go_on(options, path, std::move(opened.loaded));
@@ -536,6 +544,7 @@ void add_study(Command& program) {
   run.option("--store", options->store, "Path of the new store (the study's name, with .db)");
   run.option("--shard", options->shard,
              "i/N: do only the i-th of N parts, as one job of an array; `merge` joins them");
+  add_plain(run, options->plain);
   add_running(run, *options);
   run.action([options] { return simulate(*options, open_new); });
 

@@ -202,11 +202,7 @@ std::string narrow_text(const Designs& designs, const std::string& service, cons
     }
   }
   if (!any) return {};
-  std::string out = "  " +
-                    paint.warm(
-                        "! Rare, long outages may be missing in the runs, so that the "
-                        "interval is too narrow. More runs show them.") +
-                    "\n";
+  std::string out = "  " + paint.warm(kTooNarrowWords) + "\n";
   for (std::size_t i = 0; i < std::min(kMostNamed, seldom.size()); ++i) {
     out += "    " + paint.warm("seldom seen: " + seldom[i]) + "\n";
   }

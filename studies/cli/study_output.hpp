@@ -9,6 +9,10 @@
 
 namespace nines::cli {
 
+inline constexpr const char* kTooNarrowWords =
+    "! Rare, long outages may be missing in the runs, so that the interval is too narrow. More "
+    "runs show them.";
+
 /// Equal studies give equal bytes, however and in how many pieces they were run.
 std::string study_json(const LoadedStudy& loaded, const StudyAnswer& answer);
 /// `table`: with the levels as numbers besides, and the columns that all commands share.

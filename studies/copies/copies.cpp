@@ -1,247 +1,310 @@
 #include "studies/copies/copies.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
+#include <utility>
 
-#include "engine/base/hash.hpp"
+#include "studies/copies/allocation.hpp"
 #include "studies/copies/first_failure.hpp"
 #include "studies/copies/forcing.hpp"
-#include "studies/estimates.hpp"
+#include "studies/copies/lengths.hpp"
+#include "studies/copies/search.hpp"
+#include "studies/effort.hpp"
 
 namespace nines {
+
+struct CopiesPlan {
+  FailureSets sets;
+  std::vector<double> copies;   ///< by onset, on average
+  std::vector<double> missing;  ///< by service: see `search_for_sets`
+  double favoured = 1e-4;       ///< see `Simulator::favour_unlikely`
+};
+
 namespace {
+
+constexpr std::uint32_t kTrialRuns = 0xE0000000U;  // are numbered from here
+constexpr std::uint32_t kMostTrialRuns = 400;
+constexpr double kFavouredInARun = 0.1;  // unlikely outcomes of choices
+constexpr double kTrials_us = 4e4;
+/// Parts times services: a larger system takes too long to look at, instant by instant.
+constexpr std::size_t kLargest = 30'000;
+
+/// Of sums, and of times that go by the clock, the distribution function is only that of a sample.
+bool knows_odds_of_lives(const Model& model) {
+  return std::none_of(model.modes.begin(), model.modes.end(), [&](const Mode& mode) {
+    const Law& life = model.law(mode.life);
+    return life.goes_by_the_clock() || life.text().find("sum(") != std::string::npos;
+  });
+}
+
+/// In the long run copies count harm beyond the horizon in place of harm at its beginning. With a
+/// calendar both differ, unless the horizon is of whole weeks or much longer than repairs.
+bool is_long_run_even(const System& system, const Experiment& experiment) {
+  const auto& reactions = system.model->reactions;
+  const bool by_calendar = system.planned || experiment.questions.hours ||
+                           std::any_of(reactions.begin(), reactions.end(),
+                                       [](const auto& reaction) { return reaction.calendar; });
+  return !experiment.steady_state || !by_calendar ||
+         std::fmod(experiment.horizon_s, 7 * 86400.0) == 0 ||
+         experiment.horizon_s >= 100.0 * system.longest_mean_repair_s;
+}
+
+void add_amount(PairSums& sums, double x, double y = 0.0) {
+  if (x > 0) sums.add(x, y);
+}
+
+void add_outages(const Ledger& ledger, std::size_t service, std::uint32_t block,
+                 ServiceSummary& sums) {
+  const SeenOutages& seen = ledger.services[service];
+  const double all_s = ledger.amounts[Harms::downtime(service)];
+  if (!(all_s > 0) && !(seen.outages > 0)) return;
+  sums.down.add(all_s, seen.outages);
+  sums.runs_with_downtime += all_s > 0 ? 1 : 0;
+  sums.runs_with_outage += seen.outages > 0 ? 1 : 0;
+  add_amount(sums.counts, seen.outages, seen.outages);
+  add_amount(sums.figures[kFirstOutages][0], seen.first_outages);
+  if (seen.unlisted_s > 0) sums.figures[kUnlisted][0].add(seen.unlisted_s, all_s);
+  if (ledger.questions.hours) {
+    add_amount(sums.figures[std::string(kAvailabilityInServiceHours.key)][0], seen.in_hours_s);
+  }
+  WeightedLengths& lengths = sums.figures[kWeightedLengths];
+  for (const SeenOutages::Length& outage : seen.lengths) add_length(lengths, block, outage);
+  std::map<std::uint32_t, double> by_slot;
+  std::map<std::uint32_t, double> by_origin;
+  for (const auto& [cause, down_s] : seen.by_cause) {
+    ledger.causes.share_out(cause, [&, its_s = down_s](std::uint32_t slot, double share) {
+      by_slot[slot] += share * its_s;
+      by_origin[ledger.system.model->origin_of(SlotId(slot))] += share * its_s;
+    });
+  }
+  for (const auto& [slot, down_s] : by_slot) sums.by_cause[slot].add(down_s, all_s);
+  for (const auto& [origin, down_s] : by_origin) {
+    sums.figures[kDownByOrigin][origin].add(down_s, all_s);
+  }
+  for (const auto& [set, down_s] : seen.by_set) sums.by_set[set].add(down_s, all_s);
+}
+
+/// A run with all its copies is one value of each mean.
+void add_run(const Ledger& ledger, std::uint32_t number, RunsSummary& all) {
+  ++all.runs;
+  ++all.runs_by_group[number % Spans::kGroups];
+  const Harms& harms = ledger.harms;
+  for (std::size_t s = 0; s < harms.services; ++s) {
+    add_outages(ledger, s, number / kRunsPerBlock, all.services[s]);
+    add_amount(all.services[s].unserved, ledger.amounts[harms.failed_requests(s)]);
+  }
+  for (std::size_t g = 0; g < harms.groups; ++g) {
+    add_amount(all.groups[g].lost_writes, ledger.amounts[harms.lost_writes(g)], ledger.losses[g]);
+    add_amount(all.groups[g].losses, ledger.losses[g]);
+    add_amount(all.groups[g].data_losses, ledger.amounts[harms.data_loss(g)]);
+  }
+  if (ledger.run_owns_outages) all.services.front().figures[kUnforced][0].add(1.0, 0.0);
+  if (ledger.run_owns_losses) all.services.front().figures[kUnforced][1].add(1.0, 0.0);
+  for (std::uint32_t i = 0; i < kObjectives; ++i) {
+    const double misses = ledger.first_misses[i];
+    if (misses > 0) all.services.front().figures[kFirstMisses][i].add(misses, 0.0);
+  }
+}
 
 class CopiesWorker final : public BlockWorker {
  public:
   CopiesWorker(const System& system, const Experiment& experiment, const WarmUp& warm_up,
-               const FailureSets& sets)
-      : system_(system),
+               std::shared_ptr<const CopiesPlan> plan)
+      : model_(*system.model),
         experiment_(experiment),
         warm_up_(warm_up),
-        sets_(sets),
-        judge_(*system.model, system.services),
-        seen_(system.services.size()),
-        of_trunk_(*system.model, system.services, judge_, seen_),
-        of_copy_(*system.model, system.services, judge_, seen_),
-        trunk_(*system.model, options(), {&of_trunk_}),
-        copy_(*system.model, options(), {&of_copy_}),
-        forcing_(*system.model, sets, copy_, of_copy_),
-        first_(*system.model, sets) {}
+        plan_(std::move(plan)),
+        event_ns_(static_cast<std::uint64_t>(1e3 * effort_of_event_us(system))),
+        ledger_(system, experiment.questions),
+        of_trunk_(ledger_),
+        of_copy_(ledger_),
+        trunk_(model_, options(), {&of_trunk_}),
+        copy_(model_, options(), {&of_copy_}),
+        forcing_(model_, plan_->sets, copy_, of_copy_),
+        first_(model_, plan_->sets, trunk_, experiment.horizon_s) {
+    ledger_.usual_waits = plan_->sets.usual_waits();
+    ledger_.is_listed = [this](const CutSet& parts) { return plan_->sets.has(parts); };
+  }
 
   SimulatedBlock block(std::uint32_t first_run, std::uint32_t count,
                        const std::atomic<bool>& cancelled) override {
     auto summary = std::make_unique<RunsSummary>();
-    summary->services.resize(system_.services.size());
-    summary->groups.resize(system_.groups.size());
-    const std::uint64_t before = work();
+    summary->services.resize(ledger_.harms.services);
+    summary->groups.resize(ledger_.harms.groups);
+    const std::uint64_t before_ns = all_ns();
     for (std::uint32_t i = 0; i < count; ++i) {
       if (!run(first_run + i, cancelled)) return {};
-      add_run(first_run + i, *summary);
+      add_run(ledger_, first_run + i, *summary);
+      summary->observed_s += experiment_.horizon_s;
     }
-    summary->events = (work() - before) / kEvent;
+    for (std::size_t s = 0; s < plan_->missing.size(); ++s) {
+      summary->services[s].figures[kStillMissing][0].add(plan_->missing[s], 0.0);
+    }
+    for (const auto& [service, wait] : ledger_.usual_waits) {
+      if (first_run == 0 && !wait.empty())
+        summary->services[service].figures[kUsualWaits][wait.front()].add(1.0, 0.0);
+    }
+    summary->events = (all_ns() - before_ns) / 1000;
     return {std::move(summary), count};
   }
 
-  /// Makes runs in which each failure has a copy, and lets `sets` know what they showed. Returns
-  /// how likely it was that such a run saw one.
-  double try_all(std::uint32_t first_run, FailureSets& sets) {
-    trials_.resize(system_.model->modes.size());
-    const std::atomic<bool> never{false};
-    const std::atomic<bool>& cancelled =
-        experiment_.interrupted != nullptr ? *experiment_.interrupted : never;
-    const std::uint64_t before = trunk_.work();
-    const std::uint64_t began = work();
-    double likely = 0.0;
-    std::uint32_t runs = 0;
-    while (runs < kMostTrialRuns) {
-      if (!run(first_run + runs, cancelled)) break;
-      likely += likely_;
-      ++runs;
-      if (static_cast<double>(work() - began) > kEventsOfTrials * kEvent) break;
+  bool is_of_use() const { return !plan_->sets.all().empty() || first_.has_any(); }
+
+  /// Makes trial runs, and returns the plan with what they have shown.
+  CopiesPlan tried(const std::atomic<bool>& cancelled) {
+    CopiesPlan better = *plan_;
+    ledger_.found = [&](std::size_t harm, const CutSet& parts) { better.sets.add(harm, parts); };
+    trials_.emplace(ledger_.system);
+    for (std::uint32_t i = 0; i < kMostTrialRuns && in_us(all_ns()) < kTrials_us; ++i) {
+      const std::uint64_t before_ns = runs_ns();
+      if (!run(kTrialRuns + i, cancelled)) break;
+      trials_->add_run(ledger_.amounts, in_us(runs_ns() - before_ns));
     }
-    sets.set_copies(trials_, static_cast<double>(trunk_.work() - before));
-    trials_.clear();
-    return runs > 0 ? likely / runs : 1.0;
+    better.sets.weigh();
+    better.copies = trials_->copies(better.sets);
+    trials_->attend(better.sets);
+    better.sets.weigh();
+    const double choices =
+        static_cast<double>(trunk_.unlikely_choices()) / static_cast<double>(runs_);
+    better.favoured = kFavouredInARun / std::max(1.0, choices);
+    ledger_.found = {};
+    trials_.reset();
+    return better;
   }
 
  private:
-  static constexpr std::uint32_t kMostTrialRuns = 1000;
-  static constexpr double kEventsOfTrials = 2e5;
-  // Work is counted in parts of an event. The parts are whole numbers: the sum over all blocks does
-  // not depend on which thread has simulated which block.
-  static constexpr std::uint64_t kEvent = 160;
-  static constexpr std::uint64_t kPartSeen = 16;
-  static constexpr std::uint64_t kSlotCopied = 5;
-  static constexpr std::uint64_t kSlotBegun = 100;  // of each run
-  std::uint64_t work_of_copies() const {
-    return kEvent * copy_.work() + kPartSeen * forcing_.parts_seen() + kSlotCopied * slots_copied_;
+  // Effort is counted in whole nanoseconds: the sum over all blocks does not depend on which thread
+  // has simulated which block.
+  static double in_us(std::uint64_t ns) { return 1e-3 * static_cast<double>(ns); }
+  std::uint64_t copies_ns() const {
+    return 2 * event_ns_ * copy_.events() + 8 * forcing_.parts_seen() +
+           copies_ * (500 + 5 * model_.slot_count());
   }
-  std::uint64_t work() const {
-    return kEvent * trunk_.work() + kSlotBegun * slots_begun_ + work_of_copies();
+  std::uint64_t runs_ns() const {
+    return event_ns_ * trunk_.events() + runs_ * (1500 + 100 * model_.modes.size());
   }
+  std::uint64_t all_ns() const { return runs_ns() + copies_ns() + 600 * ledger_.looks_at_outages; }
   SimulatorOptions options() const {
     return {experiment_.seed, experiment_.steady_state ? Start::equilibrium : Start::all_new,
             experiment_.width, std::min(experiment_.horizon_s, 1e12)};
   }
+  double end_s() const { return warm_up_.length_s + experiment_.horizon_s; }
+
+  double end_of_copies_s() const {
+    if (!experiment_.steady_state) return end_s();
+    return end_s() + std::max(10.0 * kYear_s, 1000.0 * ledger_.system.longest_mean_repair_s);
+  }
 
   bool run(std::uint32_t number, const std::atomic<bool>& cancelled) {
-    std::fill(seen_.begin(), seen_.end(), SeenOutages{});
+    ++runs_;
+    trunk_.favour_unlikely(0.0);
     trunk_.begin(number);
-    slots_begun_ += trunk_.now().slots.size();
-    if (warm_up_.length_s > 0 && !trunk_.advance(warm_up_.length_s, &cancelled)) return false;
-    const double end_s = warm_up_.length_s + experiment_.horizon_s;
-    of_trunk_.open(trunk_.moment());
-    likely_ = first_.force(trunk_, of_trunk_, end_s, mix(mix(number), experiment_.seed));
-    while (trunk_.step(end_s)) {
-      const Moment moment = trunk_.moment();
-      of_trunk_.look(moment);
-      of_trunk_.found().clear();
-      if (!moment.faults.empty()) follow(moment.faults, end_s);
+    of_trunk_.open(trunk_.moment(), options().start);
+    while (trunk_.step(warm_up_.length_s)) {
+      of_trunk_.look(trunk_.moment());
       if (cancelled.load(std::memory_order_relaxed)) return false;
     }
-    of_trunk_.settle(end_s);
-    for (SeenOutages& seen : seen_) seen.weigh(likely_);
+    trunk_.advance(warm_up_.length_s);
+    const std::uint64_t address = mix(mix(number), experiment_.seed);
+    of_trunk_.count_from(warm_up_.length_s, end_s(), first_.force(address));
+    trunk_.favour_unlikely(plan_->favoured);
+    for (double weight = 1.0; trunk_.step(end_s());) {
+      const State& state = trunk_.now();
+      if (state.weight != weight)
+        of_trunk_.discount(state.now_s, std::exchange(weight, state.weight) / state.weight);
+      of_trunk_.look(trunk_.moment());
+      make_copies(address, cancelled);
+      if (cancelled.load(std::memory_order_relaxed)) return false;
+    }
+    of_trunk_.close(end_s());
     return true;
   }
 
-  /// Copies of the run from this instant on, at which those have failed.
-  void follow(std::span<const Fault> faults, double end_s) {
+  /// If parts have become unwell in this instant. The address is that of the failure, so that
+  /// designs which have it in common have common luck in its copies.
+  void make_copies(std::uint64_t of_run, const std::atomic<bool>& cancelled) {
+    const double now_s = trunk_.now().now_s;
     double copies = 0.0;
-    for (const Fault& fault : faults) copies = std::max(copies, sets_.copies_of(fault.mode));
-    if (!trials_.empty()) copies = 1.0;
-    const auto first = index(faults.front().mode);
-    const std::uint64_t address = mix(mix(first + 1, trunk_.now().slots[first].ordinal),
-                                      mix(trunk_.now().run, experiment_.seed));
-    const auto count = static_cast<int>(copies + unit_of(address));
-    const std::uint64_t before = work_of_copies();
-    const double found = found_so_far();
-    for (int i = 1; i <= count; ++i) {
-      follow(1.0 / copies, mix(address, static_cast<std::uint64_t>(i)), end_s);
+    std::uint32_t onset = 0;
+    for (const UnwellParts::Part& part : of_trunk_.unwell().all()) {
+      if (part.since_s != now_s || plan_->copies[part.onset] <= copies) continue;
+      onset = part.onset;
+      copies = plan_->copies[onset];
     }
-    if (trials_.empty()) return;
-    trials_[first].squares += std::pow(found_so_far() - found, 2);
-    trials_[first].events += 10.0 + static_cast<double>(work_of_copies() - before) / kEvent;
-  }
-
-  void follow(double weight, std::uint64_t address, double end_s) {
-    copy_.copy_from(trunk_, address | 1U);
-    slots_copied_ += trunk_.now().slots.size();
-    of_copy_.follow(of_trunk_, copy_.moment(), weight);
-    forcing_.begin(weight, address);
-    while (of_copy_.goes_on() && copy_.step(end_s)) {
-      of_copy_.look(copy_.moment());
-      forcing_.look();
-    }
-    of_copy_.settle(end_s);
-    of_copy_.found().clear();
-  }
-
-  double found_so_far() const {
-    double sum = 0.0;
-    for (std::size_t s = 0; s < seen_.size(); ++s) sum += sets_.matters(s) * seen_[s].down_s;
-    return sum;
-  }
-
-  void add_run(std::uint32_t number, RunsSummary& all) const {
-    ++all.runs;
-    ++all.runs_by_group[number % Spans::kGroups];
-    all.observed_s += experiment_.horizon_s;
-    for (std::size_t s = 0; s < seen_.size(); ++s) {
-      const SeenOutages& seen = seen_[s];
-      if (!(seen.down_s > 0) && !(seen.outages > 0)) continue;
-      ServiceSummary& sums = all.services[s];
-      sums.down.add(seen.down_s, seen.outages);
-      sums.runs_with_downtime += seen.down_s > 0 ? 1 : 0;
-      if (seen.outages > 0) {
-        ++sums.runs_with_outage;
-        sums.counts.add(seen.outages, seen.outages);
-      }
-      std::map<std::uint32_t, double> by_slot;
-      std::map<std::uint32_t, double> by_origin;
-      for (const auto& [cause, down_s] : seen.by_cause) {
-        judge_.causes.share_out(cause, [&, all_s = down_s](std::uint32_t slot, double share) {
-          by_slot[slot] += share * all_s;
-          by_origin[system_.model->origin_of(SlotId(slot))] += share * all_s;
-        });
-      }
-      for (const auto& [slot, down_s] : by_slot) sums.by_cause[slot].add(down_s, seen.down_s);
-      for (const auto& [origin, down_s] : by_origin) {
-        sums.figures[kDownByOrigin][origin].add(down_s, seen.down_s);
-      }
-      for (const auto& [set, down_s] : seen.by_set) sums.by_set[set].add(down_s, seen.down_s);
+    if (copies == 0) return;
+    const std::uint64_t address =
+        mix(of_run, onset < model_.modes.size()
+                        ? mix(model_.modes[onset].stream, trunk_.now().slots[onset].ordinal)
+                        : std::bit_cast<std::uint64_t>(now_s));
+    const auto count = static_cast<std::uint64_t>(copies + unit_of(address));
+    for (std::uint64_t i = 1; i <= count; ++i) {
+      const std::uint64_t before_ns = copies_ns();
+      if (trials_) before_ = ledger_.amounts;
+      ++copies_;
+      copy_.copy_from(trunk_, mix(address, i) | 1U);
+      of_copy_.follow(of_trunk_, copy_.moment(), copies);
+      forcing_.follow(mix(address, i), end_of_copies_s(), cancelled);
+      if (!trials_) continue;
+      trials_->add_copy(onset, copies, before_, ledger_.amounts, in_us(copies_ns() - before_ns));
     }
   }
 
-  const System& system_;
+  const Model& model_;
   const Experiment& experiment_;
   WarmUp warm_up_;
-  const FailureSets& sets_;
-  Judge judge_;
-  std::vector<SeenOutages> seen_;
-  OwnedOutages of_trunk_;
-  OwnedOutages of_copy_;
+  std::shared_ptr<const CopiesPlan> plan_;
+  std::uint64_t event_ns_;
+  Ledger ledger_;
+  OwnedHarm of_trunk_;
+  OwnedHarm of_copy_;
   Simulator trunk_;
   Simulator copy_;
   Forcing forcing_;
   FirstFailure first_;
-  double likely_ = 1.0;  ///< what has been made to happen when the run began
-  std::uint64_t slots_begun_ = 0;
-  std::uint64_t slots_copied_ = 0;
-  std::vector<FailureSets::Trial> trials_;  ///< by mode, while they are tried
+  std::uint64_t runs_ = 0;
+  std::uint64_t copies_ = 0;
+  std::optional<CopyTrials> trials_;  ///< none: the runs are no trials
+  std::vector<double> before_;        ///< amounts before a copy of a trial
 };
-
-constexpr std::uint32_t kTrialRuns = 0xE0000000U;  // are numbered from here
-constexpr std::uint64_t kMostRunsWithCopies = 10'000'000;
-constexpr double kMostEvents = 1.5e7;  // some seconds of one core
-constexpr double kManyEvents = 4e6;    // a second
-constexpr double kFewEvents = 5e5;     // a moment: fewer have hardly seen what is rare and long
-constexpr double kKnownWell = 0.05;    // half-width of an interval, as a share of the figure
-constexpr double kFewestThatMakeIt = 100.0;
-/// Parts times services: a larger system takes too long to look at, instant by instant.
-constexpr std::size_t kLargest = 30'000;
-
-bool is_known_well(const System& system, const Experiment& experiment, const RunsSummary& summary) {
-  const bool took_long = static_cast<double>(summary.events) >= kManyEvents;
-  const double enough = experiment.precision.value_or(took_long ? kKnown : kKnownWell);
-  return std::all_of(summary.services.begin(), summary.services.end(), [&](const auto& service) {
-    const Estimate e = estimate_for_precision(system, experiment, summary, service);
-    // Where few runs make most of it (Kish's number), others may be worse than all of them.
-    const bool by_many = service.down.x * service.down.x >= kFewestThatMakeIt * service.down.xx;
-    return service.down.x > 0 && by_many && 0.5 * (e.high - e.low) <= enough * e.value;
-  });
-}
 
 }  // namespace
 
-RunsSummary run_with_copies(const System& system, const Experiment& experiment,
-                            const WarmUp& warm_up) {
-  RunsSummary summary;
-  summary.services.resize(system.services.size());
-  summary.groups.resize(system.groups.size());
-  if (system.components.size() * system.services.size() > kLargest) return summary;
-  FailureSets sets = find_failure_sets(system, experiment.seed, experiment.interrupted);
-  if (sets.all().empty()) return summary;
-  const double likely = CopiesWorker(system, experiment, warm_up, sets).try_all(kTrialRuns, sets);
-  BlocksPlan plan;
-  plan.runs = kMostRunsWithCopies;
-  plan.threads = experiment.threads;
-  plan.interrupted = experiment.interrupted;
-  const auto merge = [&](const Summary& block, std::uint32_t) {
-    summary.merge(static_cast<const RunsSummary&>(block));
-    for (std::size_t s = 0; s < summary.services.size(); ++s) {
-      summary.services[s].unseen_s = likely * sets.unseen_s(s, summary.observed_s / likely);
-    }
-  };
-  const auto enough = [&](std::uint64_t) {
-    const auto events = static_cast<double>(summary.events);
-    return events >= kMostEvents ||
-           (events >= kFewEvents && is_known_well(system, experiment, summary));
-  };
-  const auto worker = [&] {
-    return std::make_unique<CopiesWorker>(system, experiment, warm_up, sets);
-  };
-  run_blocks(plan, worker, merge, enough);
-  return summary;
+std::shared_ptr<const CopiesPlan> plan_copies(const System& system, FailureSets sets) {
+  sets.weigh();
+  std::vector<double> copies = CopyTrials(system).copies(sets);
+  // More evenly than the sets suggest: they know nothing of failovers and luck.
+  for (double& each : copies) each = 2.0 * std::sqrt(each);
+  return std::make_shared<CopiesPlan>(CopiesPlan{std::move(sets), std::move(copies), {}});
+}
+
+std::shared_ptr<const CopiesPlan> plan_copies(const System& system, const Experiment& experiment,
+                                              const WarmUp& warm_up, const Topology* topology,
+                                              const std::atomic<bool>& cancelled) {
+  if (system.components.size() * system.services.size() > kLargest) return nullptr;
+  if (!is_long_run_even(system, experiment)) return nullptr;
+  FailureSets sets(system);
+  if (sets.modes().empty() || !knows_odds_of_lives(*system.model)) return nullptr;
+  if (topology != nullptr) add_cut_sets(*topology, system, sets);
+  std::vector<double> missing = search_for_sets(system, experiment.seed, cancelled, sets);
+  CopiesWorker worker(system, experiment, warm_up, plan_copies(system, std::move(sets)));
+  if (!worker.is_of_use()) return nullptr;
+  auto plan = std::make_shared<CopiesPlan>(worker.tried(cancelled));
+  plan->missing = std::move(missing);
+  return cancelled ? nullptr : plan;
+}
+
+std::unique_ptr<BlockWorker> make_worker(const System& system, const Experiment& experiment,
+                                         const WarmUp& warm_up,
+                                         std::shared_ptr<const CopiesPlan> plan) {
+  return std::make_unique<CopiesWorker>(system, experiment, warm_up, std::move(plan));
+}
+
+void add_copies(Outcome& outcome, const RunsSummary& block) {
+  if (!outcome.copies) outcome.copies.emplace();
+  outcome.copies->merge(block);
+  // Rare failures are forced: no outage as long as a whole repair is left unseen.
+  for (ServiceSummary& service : outcome.copies->services) service.unseen_s = 0.0;
 }
 
 }  // namespace nines

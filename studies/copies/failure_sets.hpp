@@ -1,13 +1,12 @@
-// Failure sets: which components take a service down together, and how likely that is. Found where
-// lives are so short that it happens all the time.
+// Failure sets: which components do harm together, and about how likely that is.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
+#include <map>
+#include <set>
 #include <vector>
 
-#include "models/measures/owned_outages.hpp"
-#include "topologies/compiling/compile.hpp"
+#include "studies/copies/owned/account.hpp"
 
 namespace nines {
 
@@ -15,79 +14,98 @@ struct FailureMode {
   ModeId id{};
   std::uint32_t component = 0;
   double per_s = 0.0;    ///< about how often it fails, while its component is up
-  double down_s = 0.0;   ///< for how long, on average
   bool any_time = true;  ///< it may fail at any moment; false: not at some ages
+  bool destroys_data = false;
+  double of_component = 1.0;  ///< share of the failures of its component
 };
 
+/// The figures in here steer where failures are forced. Wrong ones cost time, and bias no mean.
 class FailureSets {
  public:
+  static constexpr std::size_t kMostParts = 8;  ///< of a set that is followed
   explicit FailureSets(const System& system);
 
-  /// Adds what takes that service down, one component or several; in the order of the components.
-  void add(std::size_t service, CutSet parts);
-  /// To be called when all have been added: how much each matters, and so each failure.
+  /// Adds components, in their order, that do that harm together; see `Harms`.
+  void add(std::size_t harm, const CutSet& parts);
+  /// To be called after a change: finds how much each set matters, and so each onset.
   void weigh();
-  /// Of the downtime of the service that they matter most to, about: those from that one on.
-  double share_from(std::size_t first) const;
+  /// Gives the sets of a harm so many times the attention that they have.
+  void attend(std::size_t harm, double times) { attention_[harm] *= times; }
+  double attention(std::size_t harm) const { return attention_[harm]; }
+  /// About which share of a harm the sets from that one on make.
+  double share_from(std::size_t first, std::size_t harm) const;
 
   struct Set {
     CutSet parts;
-    double matters = 0.0;  ///< what one second of it counts: more for a service that is seldom down
-    std::vector<std::uint32_t> services;
+    std::vector<std::size_t> harms;
+    double matters = 0.0;  ///< what one second of the set counts: more for harm that is rare
+    double matters_to_data = 0.0;  ///< the same, if all its failures destroy data
   };
   const std::vector<Set>& all() const { return all_; }
-  /// About how often all of it is down at once.
-  double likely(const Set& set) const;
-  /// By component: the sets that it is part of.
+  bool has(const CutSet& parts) const { return place_of_.contains(parts); }
+  /// Number of the sets of a harm.
+  std::size_t count(std::size_t harm) const { return count_[harm]; }
+
+  enum class Modes : std::uint8_t { all, destroying };
+  /// About which share of the time all parts of the set are down.
+  double likely(const Set& set, Modes modes = Modes::all) const;
+  /// Mean time for which a failure leaves its component unwell.
+  double lasts_s(const FailureMode& mode) const {
+    return down_s_[index(mode.id)] + aftermath_s_[index(mode.id)];
+  }
+  /// Share of a window that failures of a component fill, on average, which begin in the window.
+  double overlap(std::uint32_t component, double window_s, Modes modes = Modes::all) const;
+  /// Whether a mode is among those. Of a component that destroys no data all modes are.
+  bool is_among(const FailureMode& mode, Modes modes) const {
+    return modes == Modes::all || mode.destroys_data || destroys_[mode.component] == 0;
+  }
+  /// The sets that a component is part of.
   const std::vector<std::uint32_t>& of(std::uint32_t component) const { return of_[component]; }
   const std::vector<FailureMode>& modes() const { return modes_; }
-  /// By component: its modes.
+  /// Places in `modes`.
   const std::vector<std::uint32_t>& modes_of(std::uint32_t component) const {
     return modes_of_[component];
   }
   double all_per_s() const { return all_per_s_; }
-  /// How many copies are worth it when a mode fails, on average; never 0.
-  double copies_of(ModeId mode) const { return copies_of_[index(mode)]; }
-  /// What copies of the failures in one mode have shown where each failure had one.
-  struct Trial {
-    double squares = 0.0;  ///< of what each has found, by what it matters
-    double events = 0.0;   ///< that they took
-  };
-  /// Makes most copies where they find most with little work (Neyman's allocation). By mode of the
-  /// model; `events_of_runs`: what the runs took that had them.
-  void set_copies(const std::vector<Trial>& trials, double events_of_runs);
-  /// What a second of downtime of a service matters.
-  double matters(std::size_t service) const { return matters_[service]; }
-  /// How long an outage of a service may last, on average, that one failure makes and that so long
-  /// a time may not have seen; 0: there is none.
-  double unseen_s(std::size_t service, double observed_s) const;
-  /// How much of a window other failures of a component fill, on average, if it begins with one
-  /// that lasts so long.
-  double overlap(std::uint32_t component, double window_s) const;
-  /// How long its component lacks data after a repair, on average.
-  double aftermath_s(ModeId mode) const { return aftermath_s_[index(mode)]; }
-  void set_aftermath_s(std::vector<double> by_mode) { aftermath_s_ = std::move(by_mode); }
+
+  /// About how much harm one onset does together with later failures, as it matters.
+  double follows(std::uint32_t onset) const { return follows_[onset]; }
+  /// About which share of a harm begins with a mode, alone or with later failures.
+  double share_of(const FailureMode& mode) const { return share_of_[index(mode.id)]; }
+  /// Mean time for which a component is up and unwell after an onset: it lacks data, or is away.
+  double aftermath_s(std::uint32_t onset) const { return aftermath_s_[onset]; }
+  /// Mean time for which it is down before that, with the wait for a crew.
+  double down_s(std::uint32_t onset) const { return down_s_[onset]; }
+  /// Both means as runs have shown them. No failure is taken to be shorter than its repair.
+  void set_times(std::uint32_t onset, double down_s, double aftermath_s);
+
+  const UsualWaits& usual_waits() const { return usual_waits_; }
+  void set_usual_waits(UsualWaits waits) { usual_waits_ = std::move(waits); }
 
  private:
-  std::vector<double> aftermath_s_;
-  std::size_t services_;
+  Modes modes_for(std::size_t harm) const;
+  bool has_part_of(std::size_t harm, const CutSet& parts) const;
+  double follows(std::uint32_t component, double lasts_s, Modes modes) const;
+
+  Harms harms_;
+  UsualWaits usual_waits_;
   std::vector<FailureMode> modes_;
   std::vector<std::vector<std::uint32_t>> modes_of_;
+  std::vector<std::uint8_t> destroys_;  ///< by component: one of its modes destroys data
   double all_per_s_ = 0.0;
   std::vector<Set> all_;
-  std::vector<std::vector<std::uint32_t>>
-      alone_;  ///< by service: components that each take it down
+  std::map<CutSet, std::uint32_t> place_of_;
+  std::set<std::pair<std::size_t, std::uint32_t>> alone_;  ///< harm, and a component that does it
   std::vector<std::vector<std::uint32_t>> of_;
-  std::vector<double> copies_of_;  ///< by mode of the model
-  std::vector<double> matters_;    ///< by service
+  // By harm.
+  std::vector<std::size_t> count_;
+  std::vector<double> attention_;
+  std::vector<double> likely_;  ///< of all its sets
+  // By onset.
+  std::vector<double> aftermath_s_;
+  std::vector<double> down_s_;
+  std::vector<double> follows_;
+  std::vector<double> share_of_;
 };
-
-/// Looks for more of them in pilot runs of a fixed number of events. Returns what share of the
-/// downtime those make up that were not known, about.
-double learn(const System& system, std::uint64_t seed, const std::atomic<bool>* interrupted,
-             FailureSets& sets);
-/// Looks for them until there is next to nothing new.
-FailureSets find_failure_sets(const System& system, std::uint64_t seed,
-                              const std::atomic<bool>* interrupted);
 
 }  // namespace nines

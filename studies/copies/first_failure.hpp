@@ -1,34 +1,28 @@
-// First failure: where a run of a year hardly sees a failure, it begins with the knowledge that
-// there is one, and counts by how likely that was.
+// First failure: some runs are given a failure that few runs would see, and count by its odds.
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
-#include "engine/run/simulate.hpp"
-#include "models/measures/owned_outages.hpp"
-#include "studies/copies/failure_sets.hpp"
+#include "studies/copies/choices.hpp"
 
 namespace nines {
 
 class FirstFailure {
  public:
-  FirstFailure(const Model& model, const FailureSets& sets);
+  FirstFailure(const Model& model, const FailureSets& sets, Simulator& run, double horizon_s);
 
-  /// Of a run that has just begun: lets something fail until then. Returns how likely that was; 1:
-  /// the run is as it was.
-  double force(Simulator& run, const OwnedOutages& outages, double end_s, std::uint64_t address);
+  /// Whether any mode is so rare.
+  bool has_any() const { return !rare_.empty(); }
+  /// To be called when the count of a run begins. Returns the weight of the run.
+  double force(std::uint64_t address);
 
  private:
-  bool nothing_else_comes(const State& state) const;
-
-  const Model& model_;
-  const FailureSets& sets_;
-  bool knows_all_ = true;      ///< how likely each failure is
-  std::vector<double> fails_;  ///< by mode of the sets: how likely
+  FailureChoices choices_;
+  double horizon_s_;
+  std::vector<std::pair<const FailureMode*, double>> rare_;  ///< each with its share of the choices
+  double natural_ = 1.0;  ///< share of the runs that are left as they are
 };
-
-/// Of the life of a mode that is under way, in operating time.
-double age_of(const Model& model, const State& state, ModeId mode);
 
 }  // namespace nines

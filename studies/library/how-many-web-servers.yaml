@@ -11,5 +11,4 @@ topology: web-shop
 factors:
   web servers: {count: "web-[1..4]", values: [2, 3, 4, 5, 6]}
 
-runs: 6400
 measures: [unavailability, downtime_per_year_s, outages_per_year, failed_requests_per_year]

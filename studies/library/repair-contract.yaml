@@ -23,5 +23,4 @@ factors:
   spare web server: {count: "web-[1..3]", values: [2, 3]}
   downtime cost: {path: services.shop.downtime_cost, values: [200 USD/h, 2000 USD/h, 20000 USD/h]}
 
-runs: 12800
 measures: [unavailability, downtime_per_year_s, outages_per_year, cost_per_year, downtime_cost_per_year]

@@ -10,4 +10,3 @@ factors:
   nodes:  {count: "pg-[1..3]", values: [2, 3, 4]}
   repair: {path: types.postgres-server.failures.hardware.mttr, values: [4h, 24h]}
 
-runs: 6400

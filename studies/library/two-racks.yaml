@@ -22,4 +22,3 @@ factors:
         domains.rack-b: {in: rack-a}
   repair: {path: types.server.failures.hardware.mttr, values: [4h, 24h]}
 
-runs: 25600

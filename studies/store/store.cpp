@@ -390,6 +390,7 @@ Store Store::create(const std::string& path, const LoadedStudy& loaded, const Sh
     open->set("input_hash", loaded.base->topology->input_hash);
     open->set("shard", fmt::format("{}/{}", shard.i, shard.of));
     if (!texts.ends_in_doubt) open->set("precise", "past doubt");
+    if (study.experiment.with_copies) open->set("copies", "where outages are rare");
     Statement file(open->database, unfinished, "INSERT INTO file VALUES(?, ?)");
     for (const auto& [name, content] : texts.files.contents) {
       file.bind(1, std::string_view(name)).bind_bytes(2, *content).step();
@@ -479,6 +480,7 @@ StudyTexts Store::texts() const {
   texts.catalogue_path = open_->value("catalogue_path");
   texts.catalogue_text = open_->value("catalogue");
   texts.ends_in_doubt = !open_->has("precise");
+  texts.plain = !open_->has("copies");
   Statement file(open_->database, open_->path, "SELECT name, content FROM file");
   while (file.step()) {
     texts.files.contents[file.text(0)] = std::make_shared<const std::string>(file.text(1));
@@ -586,7 +588,7 @@ std::vector<std::uint32_t> Store::blocks_by_design() const {
   designs.step();
   std::vector<std::uint32_t> counts(static_cast<std::size_t>(designs.whole(0)), 0);
   Statement get(open_->database, open_->path,
-                "SELECT id >> 32, count(*) FROM block GROUP BY id >> 32");
+                "SELECT id >> 32, count(*) FROM block WHERE runs > 0 GROUP BY id >> 32");
   while (get.step()) {
     const auto design = static_cast<std::size_t>(get.whole(0)) - 1;
     if (design < counts.size()) counts[design] = static_cast<std::uint32_t>(get.whole(1));
@@ -604,7 +606,7 @@ std::size_t Store::take(const Store& other, std::uint32_t design, std::uint32_t 
                         std::uint32_t least_runs) {
   std::vector<StoredBlock> blocks;
   other.blocks_of(design, [&](const StoredBlock& block) {
-    if (block.runs < least_runs) return;
+    if (block.runs < least_runs && block.block < kFirstBlockWithCopies) return;
     blocks.push_back(block);
     blocks.back().design = to;
   });
@@ -624,6 +626,12 @@ void Store::merge(const Store& other) {
     throw StoreError(
         fmt::format("{}: is of another {} than the first part; only parts of one study merge",
                     other.path(), key));
+  }
+  if (open_->has("copies") != other.open_->has("copies")) {
+    throw StoreError(
+        fmt::format("{}: of this part and the first, one has runs with copies and one has none\n"
+                    "hint: run all parts alike; parts of earlier releases go with --plain",
+                    other.path()));
   }
   const auto others = other.texts().files.contents;
   for (const auto& [name, content] : texts().files.contents) {

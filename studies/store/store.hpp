@@ -21,6 +21,10 @@ class StoreError : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// Blocks of runs with copies are numbered from here. Their `runs` are 0: that counts plain runs.
+/// One whose summary has no runs either says that copies are of no use to its design.
+inline constexpr std::uint32_t kFirstBlockWithCopies = 0x80000000U;
+
 /// What one block says, as bytes: see `to_bytes`.
 struct StoredBlock {
   std::uint32_t design = 0;
@@ -79,7 +83,7 @@ class Store {
   void blocks_of(std::uint32_t design, const std::function<void(const StoredBlock&)>& each) const;
   /// One block, whichever comes first; nothing: there are none.
   std::optional<StoredBlock> some_block() const;
-  /// How many blocks of each design there are, and which are the first without a gap.
+  /// How many blocks of plain runs each design has.
   std::vector<std::uint32_t> blocks_by_design() const;
   std::size_t designs_done() const;
   /// Adds what another store has of a design, as blocks of `to`: those with at least so many runs.

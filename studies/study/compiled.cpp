@@ -59,6 +59,7 @@ void CompiledDesigns::ask_as_plan(const Topology& topology, Experiment& experime
   if (const auto queue = growing_queue(topology, horizon_.length_s())) {
     throw std::invalid_argument(fmt::format("a queue only grows: {}, on average", queue->text()));
   }
+  experiment.with_copies = !study_.texts.plain;  // a plan has no use for the study's number of runs
   experiment.horizon_s = horizon_.length_s();
   experiment.questions.part_s = horizon_.length_s() / horizon_.parts();
   for (const Bound& bound : study().plan.bounds) {
@@ -100,16 +101,56 @@ std::shared_ptr<const CompiledDesign> CompiledDesigns::get(std::size_t design) {
   return compiled;
 }
 
+std::shared_ptr<const CopiesPlan> CompiledDesigns::copies_of(std::size_t design,
+                                                             const std::atomic<bool>& cancelled) {
+  constexpr std::size_t kMostKept = 1000;
+  {
+    const std::lock_guard lock(mutex_);
+    if (const auto known = copies_.find(design); known != copies_.end()) return known->second;
+  }
+  const auto of = get(design);
+  auto plan = plan_copies(*of->system, of->experiment, of->warm_up, &of->topology, cancelled);
+  if (cancelled) return nullptr;
+  const std::lock_guard lock(mutex_);
+  if (copies_.size() == kMostKept) copies_.erase(copies_.begin());
+  return copies_[design] = std::move(plan);
+}
+
+std::vector<StoredBlock> StudyWorker::work_with_copies(std::uint32_t first_block,
+                                                       std::uint32_t blocks,
+                                                       const std::atomic<bool>& cancelled) {
+  const auto design = static_cast<std::uint32_t>(of_);
+  if (!with_copies_) {
+    auto plan = designs_.copies_of(design, cancelled);
+    if (cancelled) return {};
+    if (!plan) return {{design, first_block, 0, to_bytes({}), {}}};
+    with_copies_ =
+        make_worker(*compiled_->system, compiled_->experiment, compiled_->warm_up, std::move(plan));
+  }
+  std::vector<StoredBlock> done;
+  for (std::uint32_t b = first_block; b < first_block + blocks; ++b) {
+    const std::shared_ptr<const Summary> summary =
+        with_copies_->block((b - kFirstBlockWithCopies) * kRunsPerBlock, kRunsPerBlock, cancelled)
+            .summary;
+    if (!summary) break;
+    auto found = std::static_pointer_cast<const RunsSummary>(summary);
+    done.push_back({design, b, 0, to_bytes(*found), {}, std::move(found)});
+  }
+  return done;
+}
+
 std::vector<StoredBlock> StudyWorker::work(std::uint32_t design, std::uint32_t first_block,
                                            std::uint32_t blocks,
                                            const std::atomic<bool>& cancelled) {
   if (of_ != design) {
     worker_.reset();
+    with_copies_.reset();
     compiled_ = designs_.get(design);
     worker_ = make_worker(*compiled_->system, compiled_->experiment, compiled_->warm_up);
     of_ = design;
     laws_ = {};
   }
+  if (first_block >= kFirstBlockWithCopies) return work_with_copies(first_block, blocks, cancelled);
   std::vector<StoredBlock> done;
   for (std::uint32_t b = first_block; b < first_block + blocks; ++b) {
     const std::uint64_t first = std::uint64_t{b} * kRunsPerBlock;

@@ -8,6 +8,7 @@
 
 #include "engine/measure/interval.hpp"
 #include "studies/measures.hpp"
+#include "studies/stopping.hpp"
 #include "studies/study/plan_design.hpp"
 
 namespace nines {
@@ -35,6 +36,30 @@ std::uint64_t runs_that_earned(const RunsSummary& summary, std::size_t service, 
   std::uint64_t runs = 0;  // of the group that had most of them
   for (const GroupSummary& group : summary.groups) runs = std::max(runs, group.losses.added);
   return runs;
+}
+
+/// The same of the runs whose blocks are judged. With copies nearly all earn a little: those count
+/// that make most of the sum.
+double runs_that_tell(const Outcome& outcome, std::size_t service, Compared measure) {
+  if (!outcome.copies)
+    return static_cast<double>(runs_that_earned(outcome.summary, service, measure));
+  const ServiceSummary& s = outcome.copies->services[service];
+  if (measure == Compared::outages_per_year) return runs_that_carry(s.counts);
+  if (measure == Compared::failed_requests_per_year) return runs_that_carry(s.unserved);
+  if (measure != Compared::lost_writes_per_year) return runs_that_carry(s.down);
+  PairSums lost;
+  for (const GroupSummary& group : outcome.copies->groups) lost.merge(group.lost_writes);
+  return runs_that_carry(lost);
+}
+
+/// The figures of the chosen design are worth a second of effort beyond the decision.
+bool has_few_copies(const Outcome& outcome) {
+  constexpr std::uint64_t kEffort_us = 1'000'000;
+  return outcome.copies && outcome.copies->events < kEffort_us &&
+         std::any_of(outcome.copies->services.begin(), outcome.copies->services.end(),
+                     [](const ServiceSummary& s) {
+                       return s.down.x > 0 && runs_that_carry(s.down) < kFewestRuns;
+                     });
 }
 
 /// The largest that one loss of writes of a group may be taken for, where none was seen: what is
@@ -118,7 +143,7 @@ class Intervals {
     const CompiledDesign& design = result_.compiled();
     Experiment strict = design.experiment;
     strict.confidence = 1.0 - 2.0 * beta_;
-    return estimates_.emplace(estimate(*design.system, strict, result_.summary(), Detail::means));
+    return estimates_.emplace(estimate(*design.system, strict, result_.outcome(), Detail::means));
   }
   /// As an objective takes the measure.
   std::optional<Estimate> of(std::size_t service, Compared measure) {
@@ -182,7 +207,7 @@ double PlanLeader::add_design(std::size_t d, std::string& currency) {
     if (first_problem_.empty()) first_problem_ = bad.what();
     return 0.0;
   }
-  design.wanted = std::min(screening_blocks_, design.result->blocks_at_most());
+  design.result->want(screening_blocks_);
   const System& system = *design.result->compiled().system;
   const CompiledCosts& costs = system.costs;
   costs_vary_ = costs_vary_ || !costs.repairs.empty() || !costs.rents.empty() ||
@@ -248,11 +273,9 @@ PlanLeader::~PlanLeader() = default;
 std::optional<Assignment> PlanLeader::assign(std::uint32_t at_most) {
   if (over_) return std::nullopt;
   for (const auto& design : states_) {
-    if (design->next >= design->wanted) continue;
-    const std::uint32_t blocks = std::min(at_most, design->wanted - design->next);
-    const Assignment assignment{static_cast<std::uint32_t>(design->number), design->next, blocks};
-    design->next += blocks;
-    return assignment;
+    if (!design->works()) continue;
+    const auto number = static_cast<std::uint32_t>(design->number);
+    if (const auto assignment = design->result->assign(number, at_most)) return assignment;
   }
   return std::nullopt;
 }
@@ -261,7 +284,7 @@ void PlanLeader::take(std::vector<StoredBlock> blocks) {
   for (const StoredBlock& block : blocks) states_[block.design]->result->add(block);
   const bool round_ends =
       std::all_of(states_.begin(), states_.end(), [](const std::unique_ptr<Design>& design) {
-        return !design->works() || design->result->blocks() >= design->wanted;
+        return !design->works() || !design->result->waits();
       });
   if (!round_ends || over_) return;
   judge();
@@ -290,8 +313,34 @@ void PlanLeader::judge() {
     design->strict_cost.reset();
     if (design->verdict == Verdict::open) judge_feasibility(*design);
   }
+  // Short outages may hide rare long ones: no design puts others out before copies have looked.
+  Design* best = nullptr;
+  for (const auto& design : states_) {
+    if (design->verdict == Verdict::meets && (best == nullptr || design->cost < best->cost))
+      best = design.get();
+  }
+  if (best != nullptr && turns_to_copies(*best)) return;
   compare_costs();
   next_round();
+}
+
+/// A design whose downtime or losses plain runs would hardly ever tell has copies from now on, and
+/// is judged anew with them.
+bool PlanLeader::turns_to_copies(Design& design) {
+  DesignResult& result = *design.result;
+  const auto& [topology, system, experiment, warm_up] = result.compiled();
+  if (!experiment.with_copies || result.has_tried_copies() || design.is_plain_enough) return false;
+  const bool losses_count =
+      system->costs.lost_write > 0 ||
+      std::any_of(question_.bounds.begin(), question_.bounds.end(),
+                  [](const Bound& bound) { return is_of_losses(bound.measure); });
+  design.is_plain_enough =
+      !(losses_count && has_rare_losses(*system, result.summary())) &&
+      runs_until_known(*system, experiment, result.summary(), &topology) <= kPilotRuns;
+  if (design.is_plain_enough) return false;
+  result.begin_copies();
+  design.verdict = Verdict::open;
+  return true;
 }
 
 /// Whether most years meet each objective of single outages and losses; a design of which most
@@ -320,7 +369,6 @@ bool PlanLeader::judge_odds(Design& design) const {
 /// alone that say so: they part what is far from the bounds at once, where walks take long.
 void PlanLeader::judge_feasibility(Design& design) {
   const CompiledDesign& compiled = design.result->compiled();
-  const RunsSummary& summary = design.result->summary();
   const bool screening = design.result->blocks() <= screening_blocks_;
   Intervals strict(*design.result, screening ? beta_screening_ : beta_feasible_);
   Intervals of_each_look(*design.result, kByIntervals * beta_feasible_ / kMostLooks);
@@ -344,7 +392,8 @@ void PlanLeader::judge_feasibility(Design& design) {
       const double edge =
           screening ? 0.0 : region(walk, bound.tolerance, (1.0 - kByIntervals) * beta_feasible_);
       Side side = walk.sum <= -edge ? Side::below : walk.sum >= edge ? Side::above : Side::open;
-      const bool counts = !screening && runs_that_earned(summary, s, *measure) >= kFewestRuns;
+      const bool counts =
+          !screening && runs_that_tell(design.result->outcome(), s, *measure) >= kFewestRuns;
       if (side != Side::open && !counts && strict.side(s, *measure, bound.limit) != side) {
         side = Side::open;
       }
@@ -426,7 +475,7 @@ const Estimate& PlanLeader::strict_cost(Design& design) const {
     Experiment strict = compiled.experiment;
     strict.confidence = 1.0 - 2.0 * beta_cheaper_;
     const auto costs =
-        estimate(*compiled.system, strict, design.result->summary(), Detail::means).costs;
+        estimate(*compiled.system, strict, design.result->outcome(), Detail::means).costs;
     design.strict_cost = costs ? costs->all : Estimate{0.0, 0.0, 0.0};
   }
   return *design.strict_cost;
@@ -462,8 +511,8 @@ void PlanLeader::next_round() {
     }
   }
   const auto go_on = [&](Design& design, std::uint32_t upto) {
-    design.wanted = std::max(design.wanted, std::min(design.result->blocks_at_most(), upto));
-    return design.next < design.wanted;
+    if (!turns_to_copies(design)) design.result->want(upto);
+    return design.result->waits();
   };
   const auto further = [](const Design& design) {
     return static_cast<std::uint32_t>(next_look(design.result->blocks()));
@@ -482,6 +531,9 @@ void PlanLeader::next_round() {
         any = go_on(*design, further(*design)) || any;
       }
     }
+  }
+  if (!any && cheapest != nullptr && has_few_copies(cheapest->result->outcome())) {
+    any = go_on(*cheapest, further(*cheapest));
   }
   if (any) return;
   over_ = true;

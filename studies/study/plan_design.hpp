@@ -17,13 +17,12 @@ struct PlanLeader::Design {
   std::unique_ptr<DesignResult> result;  ///< none: it does not work
   std::string problem;                   ///< why it does not; empty: it does
   Verdict verdict = Verdict::open;
-  std::uint32_t wanted = 0;             ///< blocks of this round
-  std::uint32_t next = 0;               ///< the first that nobody has been given
   double sure_cost = 0.0;               ///< a year, whatever befalls it
   double cost = 0.0;                    ///< when it was judged last: see cost_so_far
   std::optional<Estimate> strict_cost;  ///< at the confidence of one comparison
   double down = 0.0;                    ///< of the time, its worst service
   std::string missed;                   ///< the objective that decided
+  bool is_plain_enough = false;         ///< it was found to need no copies
 
   bool works() const { return result != nullptr; }
   bool in_question() const { return verdict == Verdict::open || verdict == Verdict::meets; }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "studies/measures.hpp"
+#include "studies/seldom.hpp"
 #include "studies/study/plan_design.hpp"
 
 namespace nines {
@@ -63,15 +64,26 @@ std::optional<TooSmall> too_small(const CompiledDesign& design, const Estimates&
   return why;
 }
 
+/// A design whose runs saw no downtime is not known to be better than one that only copies saw
+/// down.
+double down_beside(const PlannedDesign& design, const PlannedDesign& other) {
+  const auto& ours = design.estimates.services;
+  const auto& theirs = other.estimates.services;
+  const bool by_copies = std::any_of(theirs.begin(), theirs.end(),
+                                     [](const auto& s) { return s.runs_with_copies > 0; });
+  const bool too_rare = other.unavailability < 0.1 * ours.front().unavailability.high;
+  return design.unavailability == 0 && by_copies && too_rare ? other.unavailability
+                                                             : design.unavailability;
+}
+
 void find_front(std::vector<PlannedDesign>& designs) {
   for (PlannedDesign& a : designs) {
     a.on_front =
         a.runs > 0 && std::none_of(designs.begin(), designs.end(), [&](const PlannedDesign& b) {
           if (b.runs == 0) return false;
-          const bool no_worse =
-              b.cost_per_year <= a.cost_per_year && b.unavailability <= a.unavailability;
-          const bool better =
-              b.cost_per_year < a.cost_per_year || b.unavailability < a.unavailability;
+          const double more_down = down_beside(b, a) - down_beside(a, b);
+          const bool no_worse = b.cost_per_year <= a.cost_per_year && more_down <= 0;
+          const bool better = b.cost_per_year < a.cost_per_year || more_down < 0;
           return no_worse && (better || b.number < a.number);
         });
   }
@@ -90,6 +102,10 @@ PlannedDesign PlanLeader::planned(const Design& design) const {
   const CompiledDesign& compiled = result.compiled();
   planned.runs = result.summary().runs;
   planned.estimates = result.estimates(Detail::with_blame);
+  if (design.in_question()) {
+    note_seldom_seen(compiled.topology, *compiled.system, compiled.experiment, result.summary(),
+                     planned.estimates);
+  }
   planned.cost_per_year = design.cost_so_far();
   for (const ServiceEstimates& s : planned.estimates.services) {
     if (s.part_of) continue;

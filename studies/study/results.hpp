@@ -8,6 +8,7 @@
 
 #include "studies/compare.hpp"
 #include "studies/study/compiled.hpp"
+#include "studies/study/leader.hpp"
 
 namespace nines {
 
@@ -15,7 +16,7 @@ namespace nines {
 class DesignResult {
  public:
   explicit DesignResult(std::shared_ptr<const CompiledDesign> compiled);
-  /// One that does not stop by itself before so many runs.
+  /// One that decides nothing by itself: see `want` and `begin_copies`.
   DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t runs_at_most);
 
   /// Adds a block, and all that waited for it.
@@ -26,28 +27,50 @@ class DesignResult {
 
   const CompiledDesign& compiled() const { return *compiled_; }
   std::shared_ptr<const CompiledDesign> compiled_shared() const { return compiled_; }
-  std::uint32_t blocks() const { return blocks_; }  ///< that count, from the first without a gap
-  const RunsSummary& summary() const { return summary_; }
+  /// Blocks of plain runs that count, from the first without a gap.
+  std::uint32_t blocks() const { return plain_.merged; }
+  const Outcome& outcome() const { return outcome_; }
+  const RunsSummary& summary() const { return outcome_.summary; }
   const BlockSeries& series() const { return series_; }
   Estimates estimates(Detail detail = Detail::all) const;
   /// Whether it need not go on, judged at the block counts of `next_look`; and why.
   bool done() const { return done_; }
-  StoppedBy stopped_by() const { return stopped_by_; }
-  /// How many blocks must be there before anything is decided anew.
-  std::uint32_t wanted() const;
+  StoppedBy stopped_by() const { return done_ ? outcome_.stopped_by : StoppedBy::interrupt; }
   std::uint32_t blocks_at_most() const;
 
+  /// Blocks that must be there before anything is decided anew, and that no worker has been given.
+  std::optional<Assignment> assign(std::uint32_t design, std::uint32_t at_most);
+  /// Whether such blocks are still to come.
+  bool waits() const { return plain_.merged < plain_.wanted || copies_.merged < copies_.wanted; }
+  /// Asks for so many blocks in all: of plain runs, and as many with copies once these have begun.
+  void want(std::uint32_t blocks);
+  void begin_copies();
+  bool has_tried_copies() const { return has_tried_copies_; }
+
  private:
-  void judge();
+  /// The blocks of one kind, numbered from `first`.
+  struct Sequence {
+    std::uint32_t first = 0;
+    std::uint32_t merged = 0;
+    std::uint32_t given = 0;
+    std::uint32_t wanted = 0;
+  };
+  std::shared_ptr<const RunsSummary> next_of(Sequence& sequence);
+  void judge_plain();
+  void judge_copies();
+  void go_on_plain();
+
   std::shared_ptr<const CompiledDesign> compiled_;
   std::uint64_t runs_at_most_;
-  bool by_precision_;
-  RunsSummary summary_;
+  bool decides_ = false;
+  Outcome outcome_;
   BlockSeries series_;
-  std::uint32_t blocks_ = 0;
+  Sequence plain_;
+  Sequence copies_{.first = kFirstBlockWithCopies};
   std::map<std::uint32_t, StoredBlock> waiting_;
+  bool is_pilot_over_ = false;
+  bool has_tried_copies_ = false;
   bool done_ = false;
-  StoppedBy stopped_by_ = StoppedBy::interrupt;
 };
 
 }  // namespace nines

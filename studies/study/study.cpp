@@ -513,6 +513,7 @@ class StudyReader {
     e = experiment_for(*topology());
     e.ends_in_doubt = loaded_.texts.ends_in_doubt;
     const Settings& s = settings_;
+    e.with_copies = !loaded_.texts.plain && !s.has("runs") && !s.has("experiment");
     if (s.has("precision") && !s.has("runs")) {
       e.runs = kMostRunsOfDesign;
     } else if (s.has("runs")) {

@@ -63,6 +63,7 @@ struct StudyTexts {
   std::string catalogue_text;
   NamedFiles files;            ///< that the topology and its designs name
   bool ends_in_doubt = false;  ///< see Experiment; of stores from before it went on
+  bool plain = false;  ///< no runs with copies: by --plain, or of stores from before there were any
 };
 
 struct LoadedStudy {

@@ -20,7 +20,7 @@ StudyLeader::StudyLeader(CompiledDesigns& designs, Store* store, const Shard& sh
   blocks_of_design_ =
       static_cast<std::uint32_t>((experiment.runs + kRunsPerBlock - 1) / kRunsPerBlock);
   // Where the number of runs hangs on what they say, a design is whole or not there at all.
-  by_block_ = shard_.of > 1 && !experiment.precision;
+  by_block_ = shard_.of > 1 && !experiment.precision && !experiment.with_copies;
   std::uint64_t at_most = 0;
   for (std::uint32_t d = 0; d < states_.size(); ++d) {
     for (std::uint32_t b = 0; by_block_ && b < blocks_of_design_; ++b) {
@@ -104,10 +104,14 @@ std::optional<Assignment> StudyLeader::assign(std::uint32_t at_most) {
     Design& design = states_[d];
     if (!design.begun && !design.done) begin(d);
     if (design.done) continue;
-    const std::uint32_t limit = design.result ? design.result->wanted() : blocks_of_design_;
+    if (design.result) {
+      if (const auto assignment = design.result->assign(d, at_most)) return assignment;
+      continue;
+    }
+    const std::uint32_t limit = blocks_of_design_;
     const auto to_do = [&](std::uint32_t block) {
       const bool there = block < design.there.size() && design.there[block];
-      return !there && (!by_block_ || ours(d, block));
+      return !there && ours(d, block);
     };
     while (design.next < limit && !to_do(design.next)) ++design.next;
     if (design.next >= limit) continue;
@@ -128,7 +132,7 @@ void StudyLeader::take(std::vector<StoredBlock> blocks) {
   Design& design = states_[d];
   CHECK(design.begun && !design.done, "block of design {}", d);
   for (const StoredBlock& block : blocks) {
-    ++progress_.blocks_done;
+    progress_.blocks_done += block.block < kFirstBlockWithCopies ? 1 : 0;
     progress_.runs_done += block.runs;
     if (design.result) {
       design.result->add(block);

@@ -8,9 +8,8 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "studies/copies/copies.hpp"
-#include "studies/estimates.hpp"
 #include "tests/places.hpp"
+#include "tests/studies/by_copies.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/document/topology.hpp"
 
@@ -47,9 +46,8 @@ void known_to_one_percent(benchmark::State& state, const std::string& text) {
   experiment.precision = 0.0196;
   for (auto _ : state) {
     ++experiment.seed;
-    const RunsSummary summary = run_with_copies(*system, experiment, WarmUp{});
     const Estimate u =
-        estimate(*system, experiment, summary, Detail::means).services[0].unavailability;
+        test::by_copies(*loaded.topology, *system, experiment).services[0].unavailability;
     state.counters["unavailable"] = u.value;
     state.counters["half_width"] = 0.5 * (u.high - u.low) / u.value;
   }

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/copies/failure_sets.hpp"
+#include "studies/copies/search.hpp"
 #include "studies/exact.hpp"
-#include "studies/measures.hpp"
+#include "tests/studies/by_copies.hpp"
 #include "tests/support.hpp"
 
 namespace nines::test::copies_test {
@@ -24,15 +24,16 @@ class Copies : public testing::TestWithParam<const char*> {};
 /// Pairs, sets of three, data that are copied back while another part fails, takeovers that end
 /// before the next failure comes or do not.
 TEST_P(Copies, AgreeWithTheChain) {
-  const auto system = compile(of_library(GetParam()), Laws::memoryless);
+  const Topology topology = of_library(GetParam());
+  const auto system = compile(topology, Laws::memoryless);
   ExactQuestion question;
-  question.horizon_s = kYear_s;
+  // The first year differs from the long run by a thousandth, and takes long to solve.
+  if (effort(false, true)) question.horizon_s = kYear_s;
   const Exact exact = solve(*system, question);
   for (int seed = 1; seed <= effort(1, 20); ++seed) {
     Experiment experiment;
     experiment.seed = static_cast<std::uint64_t>(seed);
-    const RunsSummary summary = run_with_copies(*system, experiment, WarmUp{});
-    const Estimates estimates = estimate(*system, experiment, summary, Detail::means);
+    const Estimates estimates = by_copies(topology, *system, experiment);
     for (std::size_t s = 0; s < exact.services.size(); ++s) {
       const Estimate& u = estimates.services[s].unavailability;
       const ExactService& chain = exact.services[s];
@@ -50,108 +51,301 @@ TEST_P(Copies, AgreeWithTheChain) {
 INSTANTIATE_TEST_SUITE_P(Library, Copies,
                          testing::Values("three-of-everything", "active-active",
                                          "haproxy-keepalived", "glusterfs-replica",
-                                         "n-plus-one-standby", "two-and-two"),
+                                         "n-plus-one-standby", "two-and-two", "mongodb-arbiter"),
                          [](const auto& of) {
                            std::string name = of.param;
                            std::replace(name.begin(), name.end(), '-', '_');
                            return name;
                          });
 
-/// Three of five parts must meet, for eight to fourteen nines: the rarer, the more such runs alone
-/// would need; here the work stays the same but for the years in which nothing fails.
+/// Nodes of which so many are needed. `service`: further keys; `more`: further sections.
+std::string nodes(int count, int need, const std::string& node, const std::string& service = "",
+                  const std::string& more = "") {
+  return fmt::format(
+      "nines: 1\ncomponents:\n  users: {{kind: client}}\n  n-[1..{}]: {{kind: node, {}}}\n"
+      "groups: {{g: {{policy: active_active, members: n-*, need: {}}}}}\n"
+      "services: {{s: {{from: users, through: g{}}}}}\n{}",
+      count, node, need, service, more);
+}
+
+/// As `nines run` does without options, but after few plain runs.
+Answer told(const Topology& topology, Laws laws = Laws::as_written, Experiment experiment = {}) {
+  Answer answer;
+  answer.system = compile(topology, laws);
+  experiment.questions = experiment_for(topology).questions;
+  experiment.runs = 640;
+  experiment.with_copies = true;
+  answer.outcome = run_experiment(*answer.system, experiment, {}, &topology);
+  answer.estimates = estimate(*answer.system, experiment, answer.outcome);
+  return answer;
+}
+
+void expect_known(const Estimate& e, double exact, const std::string& what) {
+  EXPECT_NEAR(e.value, exact, 4.0 * standard_error(e)) << what;
+  EXPECT_LT(e.high - e.low, 0.25 * exact) << what;
+}
+
+Estimate one_less(const Estimate& e) {
+  return map_falling(e, [](double p) { return 1.0 - p; });
+}
+
+/// Three of five parts must meet, for eight to fourteen nines: the effort stays the same.
 TEST(Copies, KnowFourteenNinesAsWellAsEight) {
   for (const double life_h : {1e4, 1e5, 1e6}) {
-    const auto system = compile(topology_of(
-        fmt::format("nines: 1\ncomponents:\n  users: {{kind: client}}\n"
-                    "  n-[1..5]: {{kind: node, failures: {{f: {{mttf: {}h, mttr: 10h}}}}}}\n"
-                    "groups: {{g: {{policy: active_active, members: n-*, need: 3}}}}\n"
-                    "services: {{s: {{from: users, through: g}}}}\n",
-                    life_h)));
-    Experiment experiment;
-    experiment.precision = kKnown;
-    const RunsSummary summary = run_with_copies(*system, experiment, WarmUp{});
-    const Estimate u =
-        estimate(*system, experiment, summary, Detail::means).services[0].unavailability;
+    const Answer a = told(
+        topology_of(nodes(5, 3, fmt::format("failures: {{f: {{mttf: {}h, mttr: 10h}}}}", life_h))));
     // In equilibrium; the first hours of a year from new are a thousandth of it.
     const double down = 10.0 / (life_h + 10.0);
     const double exact = 10 * std::pow(down, 3) * std::pow(1 - down, 2) +
                          5 * std::pow(down, 4) * (1 - down) + std::pow(down, 5);
-    EXPECT_NEAR(u.value, exact, 2.0 * (u.high - u.low) / 1.96) << life_h;
-    EXPECT_LT(u.high - u.low, 0.25 * exact) << life_h;
-    EXPECT_LT(static_cast<double>(summary.events), 5e6) << life_h;
+    expect_known(a.service().unavailability, exact, std::to_string(life_h));
+    EXPECT_LT(a.outcome.copies->events, 200'000U) << life_h;
   }
 }
 
-/// One machine in a hundred has a fault that shows within some ten years; all others never fail,
-/// and the pair behind it hardly does.
+/// A pair is down at the rate 2 λ² / μ, each time for an exponential time of mean 1 / 2μ: one hour.
+TEST(Copies, TellEveryFigureOfARarePair) {
+  Experiment experiment;
+  experiment.precision = 0.02;
+  experiment.questions.at_s = {kHour_s};
+  const Topology topology =
+      topology_of(nodes(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}",
+                        ", workload: {reads: 50/s}, downtime_cost: 1000 USD/h",
+                        "objectives: {availability: 99.99 %, rto: 2h}\n"));
+  const auto system = compile(topology);
+  experiment.questions.availability_objective = 0.9999;
+  experiment.questions.rto_s = 2 * kHour_s;
+  experiment.runs = kMostRuns;
+  experiment.with_copies = true;
+  const Outcome outcome = run_experiment(*system, experiment, {}, &topology);
+  EXPECT_EQ(outcome.stopped_by, StoppedBy::precision);
+  const Estimates all = estimate(*system, experiment, outcome);
+  const ServiceEstimates& s = all.services[0];
+  const double outages = 2 * 0.1 * 0.1 * 2 / 8760;
+  EXPECT_LE(s.unavailability.high - s.unavailability.low, 0.04 * s.unavailability.value);
+  expect_known(s.downtime_per_year_s, outages * kHour_s, "downtime");
+  expect_known(s.outages_per_year, outages, "outages");
+  expect_known(one_less(s.no_outage), outages, "years with an outage");
+  EXPECT_NEAR(*runs_to_an_outage(s) * outages, 1.0, 0.05);
+  expect_known(s.outage_length_quantiles_s->p50, std::log(2.0) * kHour_s, "median");
+  expect_known(s.outage_length_quantiles_s->p95, std::log(20.0) * kHour_s, "p95");
+  expect_known(s.outage_length_quantiles_s->p99, std::log(100.0) * kHour_s, "p99");
+  expect_known(*s.failed_requests_per_year, 50 * outages * kHour_s, "failed requests");
+  expect_known(one_less(*s.request_availability), outages / 8760, "their share");
+  expect_known(all.costs->all, 1000 * outages, "cost");
+  expect_known(one_less(all.objectives[0].met), outages * std::exp(-0.876), "availability missed");
+  expect_known(one_less(all.objectives[1].met), outages * std::exp(-2.0), "rto missed");
+  EXPECT_EQ(s.unlisted_share.value, 0.0);
+  EXPECT_LT(s.unlisted_share.high, 0.02);
+}
+
+/// The horizon cuts off one outage in five: their lengths stay exponential.
+TEST(Copies, TellLengthsThatTheHorizonCutsOff) {
+  Experiment experiment;
+  experiment.horizon_s = 6 * kHour_s;
+  const Answer a = told(topology_of(nodes(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}")),
+                        Laws::as_written, experiment);
+  expect_known(a.service().outage_length_quantiles_s->p50, std::log(2.0) * kHour_s, "median");
+  // Each is down with q (1 - exp(-μ t)); the mean of the square of the bracket over three repairs.
+  const double young = 1.0 + (2.0 * std::expm1(-3.0) - 0.5 * std::expm1(-6.0)) / 3.0;
+  expect_known(a.service().unavailability, std::pow(2.0 / 87600, 2) * young, "from new");
+}
+
+/// In the long run only the means of independent parts matter.
+TEST(Copies, KnowTheLongRunOfAnyDistributions) {
+  Experiment experiment;
+  experiment.steady_state = true;
+  const Answer a = told(topology_of(nodes(3, 1,
+                                          "failures: {f: {time_to_failure: weibull(shape=2 "
+                                          "mean=2y), time_to_repair: lognormal(mean=8h cv=1.5)}}",
+                                          "",
+                                          "objectives: {availability: 99.9 %, service_hours: "
+                                          "{days: mon-fri, hours: 08:00-18:00}}\n")),
+                        Laws::as_written, experiment);
+  const double exact = std::pow(8.0 / (17520 + 8), 3);
+  expect_known(a.service().unavailability, exact, "all hours");
+  expect_known(one_less(a.service().figures.back().estimate), exact, "service hours");
+}
+
+/// Most outages of so short a horizon are of a failure before it.
+TEST(Copies, KnowTheLongRunFromShortRuns) {
+  Experiment experiment;
+  experiment.steady_state = true;
+  experiment.horizon_s = kHour_s;
+  const Answer a = told(topology_of(nodes(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}")),
+                        Laws::as_written, experiment);
+  expect_known(a.service().unavailability, std::pow(2.0 / 87600, 2), "");
+}
+
+/// The same nodes under another policy, with its keys.
+std::string with_policy(std::string text, const std::string& policy) {
+  const std::size_t at = text.find("active_active");
+  return text.replace(at, text.find('}', at) - at, policy + ", members: n-*");
+}
+
+/// One takeover in 100,000 waits for a person, which makes half of the downtime.
+TEST(Copies, SeeRareBadLuckAfterOneFailure) {
+  const Answer a =
+      told(topology_of(with_policy(nodes(2, 1, "failures: {f: {mttf: 100y, mttr: 4h}}"),
+                                   "active_standby, automatic: 99.999 %, otherwise: 4h")),
+           Laws::memoryless);
+  expect_known(a.service().unavailability, solve(*a.system, {}).services[0].unavailability, "");
+}
+
+/// With two of four down a queue grows at 20 a second. After 20 s it holds two seconds of work, and
+/// retries keep the service down for the rest of the year: no cut set says so.
+TEST(Copies, SeeAnOverloadThatOutlastsItsFailures) {
+  const Answer a = told(
+      topology_of(with_policy(nodes(4, 1, "capacity: 100/s, failures: {f: {mttf: 2y, mttr: 2min}}",
+                                    ", workload: {reads: 220/s}"),
+                              "active_active, overload: {gives_up_after: 2s, tries_again: 1}")));
+  const double pairs = 4 * 3 * 0.5 * 0.5 * 120 / kYear_s;
+  expect_known(a.service().outages_per_year, pairs * std::exp(-20.0 / 60), "");
+}
+
+/// One write a year is lost by the lag, and twenty with both disks and half a day since the backup.
+TEST(Copies, LookForLargeLossesBehindPreciseSmallOnes) {
+  const Topology topology = topology_of(
+      with_policy(nodes(2, 1, "failures: {f: {mttf: 5y, mttr: 1h, destroys_data: true}}",
+                        ", workload: {writes: 50/s}"),
+                  "primary_replica, detection: perfect, takeover: 10min, replication: {lag: "
+                  "100ms}, backup: {every: "
+                  "1d, restore: 1h}"));
+  const auto system = compile(topology);
+  Experiment experiment;
+  experiment.runs = kMostRuns;
+  experiment.with_copies = true;
+  experiment.precision = 0.05;
+  experiment.precision_of = "lost_writes_per_year";
+  const Estimates all =
+      estimate(*system, experiment, run_experiment(*system, experiment, {}, &topology));
+  expect_known(all.groups[0].losses->lost_writes_per_year, 1 + 2 * 0.2 * 0.2 / 8760 * 50 * 43200,
+               "");
+}
+
+/// One takeover in 160,000 takes longer than twelve times its mean; no run sees one.
+TEST(Copies, LeaveRoomForMissesThatTheyDoNotForce) {
+  const Answer a = told(topology_of(with_policy(
+      nodes(2, 1, "failures: {f: {mttf: 10y, mttr: 4min}}", "", "objectives: {rto: 12min}\n"),
+      "active_standby, detection: perfect, takeover: exponential(mean=1min)")));
+  ASSERT_TRUE(a.outcome.copies);
+  EXPECT_GT(1.0 - a.estimates.objectives[0].met.low, 0.1 * std::exp(-12.0));
+}
+
+/// With two of three down a third of the requests fail: far more than in outages.
+TEST(Copies, CountRequestsThatFailWithoutAnOutage) {
+  const Answer a =
+      told(topology_of(nodes(3, 1, "capacity: 100/s, failures: {f: {mttf: 10y, mttr: 2h}}",
+                             ", workload: {reads: 150/s}")));
+  expect_known(*a.service().failed_requests_per_year, 50 * 3 * std::pow(2.0 / 87600, 2) * kYear_s,
+               "");
+}
+
+/// One crew for all: the birth and death chain has 60 (λ / μ)³ for three that are down.
+TEST(Copies, KnowPartsThatWaitForACrew) {
+  const Answer a =
+      told(topology_of(nodes(5, 3, "failures: {f: {mttf: 100000h, mttr: 10h, repair: {crew: ops}}}",
+                             "", "crews: {ops: {size: 1}}\n")));
+  expect_known(a.service().unavailability, 6e-11, "");
+}
+
+/// A building that is lost once in a million years makes half of the downtime.
+TEST(Copies, SeeARareSinglePointBesideFrequentFailures) {
+  const Answer a = told(
+      topology_of(nodes(2, 1, "domain: hall, failures: {f: {mttf: 1000h, mttr: 6min}}", "",
+                        "domains: {hall: {failures: {fire: {mttf: 1000000y, mttr: 87.6h}}}}\n")));
+  expect_known(a.service().unavailability, 1e-8 + 0.99e-8, "");
+}
+
+/// Each of a pair is away for an hour a week, and the other fails meanwhile, for a minute.
+TEST(Copies, BeginWithPlannedWork) {
+  const Answer a = told(
+      topology_of(nodes(2, 1, "failures: {f: {mttf: 100y, time_to_repair: 1min}}", "",
+                        "work: {patches: {of: g, when: {every: 1week, day: wed}, takes: 1h}}\n")));
+  const double outages = 52 * 2 / (100.0 * 8760);
+  expect_known(a.service().outages_per_year, outages, "outages");
+  expect_known(a.service().downtime_per_year_s, 59.5 * outages, "downtime");
+}
+
+TEST(Copies, KnowRareLossesAsTheChainDoes) {
+  for (const char* name : {"raid-6", "glusterfs-replica"}) {
+    const Answer a = told(of_library(name), Laws::memoryless);
+    const ExactGroup exact = solve(*a.system, {}).groups.front();
+    expect_known(a.estimates.groups.front().losses->data_losses_per_year,
+                 *exact.data_losses_per_s * kYear_s, name);
+  }
+}
+
+/// Most of the downtime comes when all pods have been left on one worker, days before.
+TEST(Copies, FollowCrowdedHosts) {
+  Experiment experiment;
+  experiment.horizon_s = 20 * 24 * kHour_s;
+  const Answer a =
+      told(topology_of("nines: 1\ncomponents:\n  users: {kind: client}\n"
+                       "  w-[1..3]: {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}\n"
+                       "  p-[1..3]: {kind: node, runs_on: {hosts: w-*, start: 5min}}\n"
+                       "groups: {g: {policy: active_active, members: p-*}}\nservices: {s: {from: "
+                       "users, through: g}}\n"),
+           Laws::memoryless, experiment);
+  ExactQuestion question;
+  question.horizon_s = experiment.horizon_s;
+  expect_known(a.service().unavailability,
+               solve(*a.system, question).services[0].horizon->unavailability, "");
+}
+
+/// One machine in a hundred has a fault that shows within some ten years; all others never fail.
 TEST(Copies, CountLivesThatMayNeverEnd) {
-  const auto system =
-      compile(topology_of("nines: 1\ncomponents:\n  users: {kind: client}\n"
-                          "  a: {kind: node, failures: {f: {time_to_failure: mixture(99%=never "
-                          "1%=exponential(mean=10y)), mttr: 5h}}}\n"
-                          "  n-[1..2]: {kind: node, failures: {f: {mttf: 1000y, mttr: 5h}}}\n"
-                          "groups:\n  g: {policy: active_active, members: n-*}\n"
-                          "  h: {policy: active_active, members: a}\n"
-                          "services: {s: {from: users, through: [g, h]}}\n"));
-  const Experiment experiment;
-  const RunsSummary summary = run_with_copies(*system, experiment, WarmUp{});
-  const Estimate u =
-      estimate(*system, experiment, summary, Detail::means).services[0].unavailability;
-  const double exact = 0.01 * -std::expm1(-0.1) * 5.0 / 8760.0;
-  EXPECT_NEAR(u.value, exact, 2.0 * (u.high - u.low) / 1.96);
-  EXPECT_LT(u.high - u.low, 0.25 * exact);
+  const Answer a =
+      told(topology_of(nodes(2, 1, "domain: a, failures: {f: {mttf: 1000y, mttr: 5h}}", "",
+                             "domains: {a: {failures: {f: {time_to_failure: mixture(99%=never "
+                             "1%=exponential(mean=10y)), mttr: 5h}}}}\n")));
+  expect_known(a.service().unavailability, 0.01 * -std::expm1(-0.1) * 5.0 / 8760.0, "");
 }
 
 /// Two of three repairs take no time at all: the third still counts for what it is.
 TEST(Copies, TakeRepairsOfNoTimeForWhatTheyAre) {
-  const auto system =
-      compile(topology_of("nines: 1\ncomponents:\n  users: {kind: client}\n"
-                          "  n-[1..2]: {kind: node, failures: {f: {mttf: 1000h, time_to_repair: "
-                          "empirical(0s 0s 1h)}}}\n"
-                          "groups: {g: {policy: active_active, members: n-*}}\n"
-                          "services: {s: {from: users, through: g}}\n"));
-  const Experiment experiment;
-  const Estimate u =
-      estimate(*system, experiment, run_with_copies(*system, experiment, WarmUp{}), Detail::means)
-          .services[0]
-          .unavailability;
-  const double down = (1.0 / 3.0) / (1000.0 + 1.0 / 3.0);
-  EXPECT_NEAR(u.value, down * down, 2.0 * (u.high - u.low) / 1.96);
-  EXPECT_LT(u.high - u.low, 0.25 * down * down);
+  const Answer a = told(topology_of(
+      nodes(2, 1, "failures: {f: {mttf: 1000h, time_to_repair: empirical(0s 0s 1h)}}")));
+  expect_known(a.service().unavailability, std::pow(1.0 / 3001.0, 2), "");
 }
 
-/// What a search has missed the next one finds. Kept from it is the set that matters most.
-TEST(Copies, FindASetThatWasForgotten) {
-  for (const char* name : {"web-shop", "three-of-everything"}) {
-    const auto system = compile(of_library(name));
-    for (int seed = 1; seed <= effort(2, 100); ++seed) {
-      const auto number = static_cast<std::uint64_t>(seed);
-      const FailureSets all = find_failure_sets(*system, number, nullptr);
-      const CutSet gone =
-          std::max_element(all.all().begin(), all.all().end(), [&](const auto& a, const auto& b) {
-            return all.likely(a) < all.likely(b);
-          })->parts;
-      FailureSets sets(*system);
-      for (const FailureSets::Set& set : all.all()) {
-        for (const std::uint32_t service : set.services) {
-          if (set.parts != gone) sets.add(service, set.parts);
-        }
-      }
-      sets.weigh();
-      EXPECT_GT(learn(*system, number + 1000, nullptr, sets), 0.01) << name << ", seed " << seed;
-      EXPECT_TRUE(std::any_of(sets.all().begin(), sets.all().end(),
-                              [&](const auto& set) { return set.parts == gone; }));
+/// Of the web shop, the set that matters most is kept from the method.
+TEST(Copies, FindASetThatWasKeptFromThemOrWarn) {
+  const Topology topology = of_library("web-shop");
+  const auto system = compile(topology);
+  const std::atomic<bool> never{false};
+  FailureSets all(*system);
+  add_cut_sets(topology, *system, all);
+  const CutSet gone =
+      std::max_element(all.all().begin(), all.all().end(), [&](const auto& a, const auto& b) {
+        return all.likely(a) < all.likely(b);
+      })->parts;
+  for (std::uint64_t seed = 1; seed <= effort(2U, 100U); ++seed) {
+    FailureSets sets(*system);
+    for (const FailureSets::Set& set : all.all()) {
+      if (set.parts != gone) sets.add(Harms::downtime(0), set.parts);
     }
+    Experiment experiment;
+    experiment.seed = seed;
+    const auto worker = make_worker(*system, experiment, {}, plan_copies(*system, sets));
+    Outcome outcome;
+    add_copies(outcome, static_cast<RunsSummary&>(*worker->block(0, 2000, never).summary));
+    EXPECT_TRUE(has_unlisted_sets(estimate(*system, experiment, outcome).services[0])) << seed;
+    search_for_sets(*system, seed, never, sets);
+    EXPECT_TRUE(sets.has(gone)) << seed;
   }
 }
 
 TEST(Copies, AreTheSameOnAnyNumberOfThreads) {
-  const auto system = compile(of_library("web-shop"));
-  Experiment experiment;
-  experiment.threads = 1;
-  const auto alone = to_bytes(run_with_copies(*system, experiment, WarmUp{}));
-  experiment.threads = 3;
-  EXPECT_EQ(alone, to_bytes(run_with_copies(*system, experiment, WarmUp{})));
+  for (const char* name : {"web-shop", "raid-6"}) {
+    const auto on = [&](unsigned threads) {
+      Experiment experiment;
+      experiment.threads = threads;
+      return to_bytes(*told(of_library(name), Laws::as_written, experiment).outcome.copies);
+    };
+    const std::string alone = on(1);
+    EXPECT_TRUE(alone == on(2) && alone == on(7)) << name;
+  }
 }
 
 /// Nine nines after a second: what no number of plain runs could tell.
@@ -159,17 +353,13 @@ TEST(Copies, TellWhatPlainRunsCannot) {
   const Topology topology = of_library("three-of-everything");
   const auto system = compile(topology);
   Experiment experiment = experiment_for(topology);
-  experiment.as_needed = true;
+  experiment.as_needed = experiment.with_copies = true;
   const Outcome outcome = run_experiment(*system, experiment, {}, &topology);
-  const ServiceEstimates told = estimate(*system, experiment, outcome).services[0];
-  EXPECT_GT(told.runs_with_copies, 0U);
-  EXPECT_LT(told.nines.high - told.nines.low, 0.1);
-  EXPECT_EQ(told.by_set.front().names.size(), 3U);
-  for (const ServiceMeasure& measure : service_measures()) {  // no run had an outage to sort
-    if (measure.key != "outage_duration_s") continue;
-    EXPECT_EQ(measure.told(told).quantiles, nullptr);
-  }
-  experiment.plain = true;
+  const ServiceEstimates s = estimate(*system, experiment, outcome).services[0];
+  EXPECT_GT(s.runs_with_copies, 0U);
+  EXPECT_LT(s.nines.high - s.nines.low, 0.1);
+  EXPECT_EQ(s.by_set.front().names.size(), 3U);
+  experiment.with_copies = false;
   EXPECT_TRUE(estimate(*system, experiment, run_experiment(*system, experiment, {}, &topology))
                   .services[0]
                   .none_seen);

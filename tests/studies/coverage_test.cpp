@@ -7,10 +7,10 @@
 #include <gtest/gtest.h>
 #include <boost/math/special_functions/gamma.hpp>
 
-#include "studies/copies/copies.hpp"
 #include "studies/exact.hpp"
 #include "studies/seldom.hpp"
 #include "tests/files.hpp"
+#include "tests/studies/by_copies.hpp"
 #include "tests/support.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
@@ -236,8 +236,8 @@ INSTANTIATE_TEST_SUITE_P(Intervals, Seldom,
 class Copies : public testing::TestWithParam<std::string> {};
 
 TEST_P(Copies, CoverWhatTheChainSays) {
-  const auto system =
-      compile(*load_topology_file(library_path(GetParam())).topology, Laws::memoryless);
+  const Topology topology = *load_topology_file(library_path(GetParam())).topology;
+  const auto system = compile(topology, Laws::memoryless);
   ExactQuestion question;
   question.horizon_s = kYear_s;
   const nines::Exact exact = solve(*system, question);
@@ -249,8 +249,8 @@ TEST_P(Copies, CoverWhatTheChainSays) {
     Experiment e;
     e.seed = static_cast<std::uint64_t>(seed);
     e.precision = kKnown;
-    const RunsSummary summary = run_with_copies(*system, e, WarmUp{});
-    const Estimate u = estimate(*system, e, summary, Detail::means).services[0].unavailability;
+    e.threads = 1;
+    const Estimate u = by_copies(topology, *system, e).services[0].unavailability;
     low += u.high < truth ? 1 : 0;
     high += u.low > truth ? 1 : 0;
   }

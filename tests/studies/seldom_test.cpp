@@ -81,7 +81,6 @@ TEST(AsNeeded, GoesOnWhereItHelps) {
     const auto system = compile(topology);
     Experiment experiment = experiment_for(topology);
     experiment.as_needed = true;
-    experiment.plain = true;
     experiment.threads = threads;
     const Outcome outcome = run_experiment(*system, experiment, {}, &topology);
     return std::pair(outcome.summary.runs, to_bytes(outcome.summary));

@@ -176,7 +176,7 @@ TEST_P(Studies, GiveTheSameBytesFromPartsThatAreMerged) {
   EXPECT_EQ(exported(folder / "two.db"), undisturbed(GetParam()).json);
 }
 
-INSTANTIATE_TEST_SUITE_P(Files, Studies, testing::Values("kill.yaml", "precise.yaml"),
+INSTANTIATE_TEST_SUITE_P(Files, Studies, testing::Values("kill.yaml", "precise.yaml", "rare.yaml"),
                          [](const auto& test) {
                            return test.param.substr(0, test.param.find('.'));
                          });

@@ -1,0 +1,3 @@
+nines-study: 1
+topology: rare.yaml
+seed: 0

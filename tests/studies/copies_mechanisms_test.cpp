@@ -1,0 +1,107 @@
+// Runs with copies count all that plain runs count, and nothing twice: with every mechanism, in the
+// small topologies whose figures are recorded. Failures are frequent there, so plain runs know
+// better.
+#include <cmath>
+
+#include "studies/copies/copies.hpp"
+#include "studies/stopping.hpp"
+#include "tests/files.hpp"
+#include "tests/places.hpp"
+#include "tests/support.hpp"
+
+namespace nines::test::copies_mechanisms_test {
+namespace {
+
+/// Each with its name as a comment in the first line.
+std::vector<std::string> recorded_topologies() {
+  std::vector<std::string> all;
+  for (const char* name : {"tests/figures/written.yaml", "tests/figures/generated.yaml"}) {
+    const std::string text = content(source_path(name));
+    for (std::size_t at = text.find("--- # "); at != std::string::npos;) {
+      const std::size_t next = text.find("--- # ", at + 1);
+      all.push_back(text.substr(at + 4, next - at - 4));
+      at = next;
+    }
+  }
+  return all;
+}
+
+PairSums of_runs(std::uint64_t count) {
+  PairSums sums;
+  sums.x = sums.xx = static_cast<double>(count);
+  return sums;
+}
+
+/// Both have equally many runs. Returns the number of means that enough runs tell.
+int expect_alike(const RunsSummary& plain, RunsSummary copies) {
+  int compared = 0;
+  const auto runs = static_cast<double>(plain.runs);
+  const auto alike = [&](const PairSums& a, const PairSums& b, const char* what,
+                         double unseen = 0.0) {
+    if (std::max(runs_that_carry(a), runs_that_carry(b)) < 50 || runs_that_carry(a) < 20) return;
+    ++compared;
+    const double variance = std::max(0.0, a.xx + b.xx - (a.x * a.x + b.x * b.x) / runs);
+    // Where all runs are nearly alike, their spread says nothing of one that is not.
+    EXPECT_NEAR(a.x, b.x, 5.0 * std::sqrt(variance) + a.x / runs + unseen)
+        << what << " in " << runs << " runs";
+  };
+  for (std::size_t s = 0; s < plain.services.size(); ++s) {
+    const ServiceSummary& a = plain.services[s];
+    ServiceSummary& b = copies.services[s];
+    alike(a.down, b.down, "downtime");
+    alike(a.counts, b.counts, "outages");
+    alike(a.unserved, b.unserved, "failed requests");
+    alike(of_runs(a.runs_with_outage), b.figures[kFirstOutages][0], "runs with an outage");
+    for (const auto& [slot, sums] : a.by_cause) {
+      // Plain runs may have seen only the short outages of a cause.
+      alike(sums, b.by_cause[slot], "downtime of a cause",
+            sums.x < b.by_cause[slot].x ? 3 * kHour_s : 0.0);
+    }
+    const std::string in_hours(kAvailabilityInServiceHours.key);
+    if (a.figures.contains(in_hours))
+      alike(a.figures.at(in_hours).at(0), b.figures[in_hours][0], "in hours");
+  }
+  for (std::size_t g = 0; g < plain.groups.size(); ++g) {
+    alike(plain.groups[g].lost_writes, copies.groups[g].lost_writes, "lost writes");
+    alike(plain.groups[g].losses, copies.groups[g].losses, "losses");
+    alike(plain.groups[g].data_losses, copies.groups[g].data_losses, "data losses");
+  }
+  auto& misses = copies.services.front().figures[kFirstMisses];
+  alike(of_runs(plain.missed_availability), misses[0], "missed availability");
+  alike(of_runs(plain.missed_rto), misses[1], "missed rto");
+  alike(of_runs(plain.missed_rpo_writes), misses[2], "missed rpo");
+  alike(of_runs(plain.missed_rpo_s), misses[3], "missed rpo_time");
+  return compared;
+}
+
+TEST(Copies, CountWhatPlainRunsCountWithEveryMechanism) {
+  const std::vector<std::string> texts = recorded_topologies();
+  const std::atomic<bool> never{false};
+  int compared = 0;
+  for (std::size_t i = 0; i < texts.size(); i += effort(5U, 1U)) {
+    SCOPED_TRACE(texts[i].substr(0, texts[i].find('\n')));
+    const Topology topology = topology_of(texts[i]);
+    const auto system = compile(topology);
+    Experiment experiment = experiment_for(topology);
+    experiment.horizon_s = 8 * 24 * kHour_s;
+    experiment.questions.availability_objective = 0.995;
+    experiment.questions.rto_s = kHour_s;
+    experiment.questions.rpo_writes = 100.0;
+    experiment.questions.rpo_s = 60.0;
+    const auto plan = plan_copies(*system, experiment, {}, &topology, never);
+    if (!plan) continue;
+    const auto worker = make_worker(*system, experiment, {}, plan);
+    RunsSummary copies;
+    for (std::uint32_t run = 0; copies.events < effort(100'000U, 1'000'000U);
+         run += kRunsPerBlock) {
+      copies.merge(static_cast<RunsSummary&>(*worker->block(run, kRunsPerBlock, never).summary));
+    }
+    experiment.runs = copies.runs;
+    experiment.seed = 2;
+    compared += expect_alike(run_experiment(*system, experiment).summary, copies);
+  }
+  EXPECT_GT(compared, 500);
+}
+
+}  // namespace
+}  // namespace nines::test::copies_mechanisms_test
