@@ -163,7 +163,7 @@ void Simulator::set(CellId id, int value) {
 
 std::size_t Simulator::choose(std::span<const double> weights) {
   if (favoured_ == 0) return pick(weights, reaction_unit());
-  constexpr double kUnlikely = 0.01;
+  constexpr double kUnlikely = 0.05;
   const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
   const auto is_unlikely = [&](double weight) { return weight > 0 && weight < kUnlikely * all; };
   const auto unlikely =

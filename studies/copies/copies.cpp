@@ -201,19 +201,14 @@ class CopiesWorker final : public BlockWorker {
     trunk_.favour_unlikely(0.0);
     trunk_.begin(number);
     of_trunk_.open(trunk_.moment(), options().start);
-    while (trunk_.step(warm_up_.length_s)) {
-      of_trunk_.look(trunk_.moment());
+    while (of_trunk_.step(trunk_, warm_up_.length_s)) {
       if (cancelled.load(std::memory_order_relaxed)) return false;
     }
     trunk_.advance(warm_up_.length_s);
     const std::uint64_t address = mix(mix(number), experiment_.seed);
     of_trunk_.count_from(warm_up_.length_s, end_s(), first_.force(address));
     trunk_.favour_unlikely(plan_->favoured);
-    for (double weight = 1.0; trunk_.step(end_s());) {
-      const State& state = trunk_.now();
-      if (state.weight != weight)
-        of_trunk_.discount(state.now_s, std::exchange(weight, state.weight) / state.weight);
-      of_trunk_.look(trunk_.moment());
+    while (of_trunk_.step(trunk_, end_s())) {
       make_copies(address, cancelled);
       if (cancelled.load(std::memory_order_relaxed)) return false;
     }

@@ -16,6 +16,10 @@ constexpr double kGuess = 3.0;   // times the mean: the window where no end is k
 constexpr double kNaturalIfGuessed = 0.4;
 constexpr double kLongRepairs = 0.85;     // so many repairs are drawn from the longer ones
 constexpr double kLongLastRepairs = 0.5;  // the same of the last part of a set
+// A standby that fails on demand completes a set by luck. Share of the first choices of a copy that
+// take an unlikely outcome.
+constexpr double kBadLuck = 0.3;
+constexpr std::uint64_t kFavouredChoices = 2;
 constexpr double kByRate = 0.25;        // share of the last failures of a set that go by rate alone
 constexpr double kWorthAChoice = 0.05;  // prospect after a further failure, over the first one
 
@@ -70,9 +74,10 @@ void Forcing::follow(std::uint64_t address, double end_s, const std::atomic<bool
   choices_left_ = repairs_left_ + 2;
   lengthen_repairs();
   begin_anew();
+  const std::uint64_t last_favoured = copy_.unlikely_choices() + kFavouredChoices;
   while (harm_.goes_on() && !cancelled.load(std::memory_order_relaxed)) {
-    if (copy_.step(std::min(again_s_, end_s))) {
-      harm_.look(copy_.moment());
+    copy_.favour_unlikely(copy_.unlikely_choices() < last_favoured ? kBadLuck : 0.0);
+    if (harm_.step(copy_, std::min(again_s_, end_s))) {
       look();
     } else if (again_s_ < end_s) {  // a window was a guess, and too short
       copy_.advance(again_s_);

@@ -65,6 +65,15 @@ void OwnedHarm::follow(const OwnedHarm& run, const Moment& moment, double copies
   requests_.look(moment.t_s, outages_);
 }
 
+bool OwnedHarm::step(Simulator& simulator, double until_s) {
+  const State& state = simulator.now();
+  const double weight = state.weight;
+  if (!simulator.step(until_s)) return false;
+  if (state.weight != weight) discount(state.now_s, weight / state.weight);
+  look(simulator.moment());
+  return true;
+}
+
 void OwnedHarm::look(const Moment& moment) {
   unwell_.add_new(moment);
   losses_.look(moment.t_s);

@@ -20,7 +20,9 @@ class OwnedHarm final : public Observer {
   void count_from(double t_s, double horizon_s, double weight);
   /// Counts what belongs to the onsets of this instant, in one of so many copies of that run.
   void follow(const OwnedHarm& run, const Moment& moment, double copies);
-  /// After each instant.
+  /// Lets the next instant of the observed simulator happen, if there is one before that time.
+  bool step(Simulator& simulator, double until_s);
+  /// After each instant that has happened otherwise.
   void look(const Moment& moment);
   /// The future was made so many times as likely as it is: harm counts that much less from now on.
   void discount(double t_s, double density);
