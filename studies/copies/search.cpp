@@ -60,7 +60,7 @@ class SetSearch {
       if (bore_fruit) fruitful.push_back(round);
       if (!goes_on || was_swamped) break;
     }
-    rounds_ = fruitful;
+    if (!fruitful.empty()) rounds_ = fruitful;
     for (std::uint32_t i = 0; i < after_s_.size(); ++i) {
       const std::vector<Mode>& modes = system_.model->modes;
       const bool waits = i < modes.size() && modes[i].repair_start != RepairStart::at_once;
