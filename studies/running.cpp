@@ -131,9 +131,8 @@ class ExperimentRun {
 
   void tell_of_copies(const RunsSummary& block) const {
     const std::uint64_t runs = outcome_.summary.runs;
-    if (progress_)
-      progress_(
-          {runs, runs, &outcome_.summary, &block, outcome_.copies ? outcome_.copies->runs : 0});
+    const std::uint64_t with_copies = outcome_.copies ? outcome_.copies->runs : 0;
+    if (progress_) progress_({runs, runs, &outcome_.summary, &block, with_copies});
   }
   bool wants() const { return wants_copies(system_, experiment_, outcome_.summary, topology_); }
   bool is_cut_short() const {

@@ -119,6 +119,16 @@ std::vector<const AnsweredDesign*> down_least(const std::vector<AnsweredDesign>&
   return shown;
 }
 
+Estimate lost_by_all_groups(const Estimates& estimates) {
+  Estimate lost{0.0, 0.0, 0.0};
+  for (const GroupEstimates& g : estimates.groups) {
+    if (!g.losses || !g.losses->counted) continue;
+    const Estimate& e = g.losses->lost_writes_per_year;
+    lost = {lost.value + e.value, lost.low + e.low, lost.high + e.high};
+  }
+  return lost;
+}
+
 std::string designs_table(const ReportParts& parts, const std::string& service) {
   const Study& study = *parts.loaded.study;
   bool costs = false;
@@ -167,15 +177,7 @@ std::string designs_table(const ReportParts& parts, const std::string& service) 
       out += cell(s.downtime_per_year_s, duration, is_too_narrow(s) ? " !" : "");
       out += cell(s.outages_per_year, number);
     }
-    if (losses) {
-      Estimate lost{0.0, 0.0, 0.0};
-      for (const GroupEstimates& g : told.groups) {
-        if (!g.losses || !g.losses->counted) continue;
-        const Estimate& e = g.losses->lost_writes_per_year;
-        lost = {lost.value + e.value, lost.low + e.low, lost.high + e.high};
-      }
-      out += cell(lost, number);
-    }
+    if (losses) out += cell(lost_by_all_groups(told), number);
     if (costs) out += told.costs ? cell(told.costs->all, money) : "<td></td>";
     out += fmt::format("<td>{}{}</td></tr>", grouped(design.runs),
                        with_copies > 0 ? " and " + grouped(with_copies) + " with copies" : "");

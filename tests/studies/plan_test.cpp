@@ -173,6 +173,10 @@ TEST(Plan, IsNotSureOfCostsThatNobodyHasSeen) {
         "objectives: {availability: 99 %}\nplan: {runs_at_most: 1280}\n",
         base);
     loaded.study->experiment.seed = static_cast<std::uint64_t>(seed);
+    if (seed == 1) {
+      EXPECT_EQ(planned(loaded, 2).chosen, 1U) << "copies see the 8,000 USD a year";
+    }
+    loaded.texts.plain = true;
     EXPECT_FALSE(planned(loaded, 2).sure) << seed;
   }
 }

@@ -29,7 +29,8 @@ LoadedStudy small_study() {
   LoadedStudy loaded = load_study_file((kFiles / "precise.yaml").string());
   EXPECT_TRUE(loaded.study) << render(loaded);
   loaded.study->experiment.precision.reset();
-  loaded.study->experiment.runs = 64 * 40 - 5;  // the last block is a part of one
+  loaded.study->experiment.with_copies = false;  // as a number of runs in the file has it
+  loaded.study->experiment.runs = 64 * 40 - 5;   // the last block is a part of one
   return loaded;
 }
 
