@@ -20,6 +20,7 @@ constexpr double kLongLastRepairs = 0.5;  // the same of the last part of a set
 // take an unlikely outcome.
 constexpr double kBadLuck = 0.3;
 constexpr std::uint64_t kFavouredChoices = 2;
+constexpr double kNaturalIfDormant = 0.8;  // a standby gets another choice when it wakes
 constexpr double kByRate = 0.25;        // share of the last failures of a set that go by rate alone
 constexpr double kWorthAChoice = 0.05;  // prospect after a further failure, over the first one
 
@@ -251,6 +252,10 @@ double Forcing::add_choices(const Gap& gap, double soon_s) {
       const double share =
           gap.share[part] * (gap.missing > 1 ? by_time * std::max(0.1, keeps_open)
                                              : std::lerp(by_time, mode.of_component, kByRate));
+      if (const double speed = copy_.now().speeds[index(mode.id)]; speed < 1.0) {
+        dormant_.emplace_back(mode.id, speed);
+        dormant_share_ += share;
+      }
       const double haste = missing * keeps_open;
       const double early = haste > 0.5 ? (1.0 - races) * haste / (haste + 1.5) : 0.0;
       choices_.add(mode, gap.window_s, share * (1.0 - races - early));
@@ -300,12 +305,17 @@ void Forcing::force(double natural) {
   if (is_down && complete_ >= open_) return;  // more failures would only prolong the outage
   if (!(lasts_s_ > 0) || choices_left_ == 0) return;
   choices_.clear();
+  dormant_share_ = 0.0;
   const double soon_s = next_timer_s();
   // What is likely anyway need not be forced: a copy that then does without would count too much.
   double squares = 0.0;
   for (std::size_t i = 0; i < gap_count_; ++i) squares += add_choices(gaps_[i], soon_s);
   if (squares > 0)
     natural = std::max(natural, kLikely * choices_.total() * choices_.total() / squares);
+  if (dormant_share_ > 0) {
+    natural = std::max(
+        natural, kNaturalIfDormant * dormant_share_ / std::max(dormant_share_, choices_.total()));
+  }
   // What may come later needs copies in which nothing has come before.
   const double later = (1.0 - kNatural) * after_s_ / (after_s_ + lasts_s_);
   const bool is_harmed = is_down || complete_ >= 0.1 * open_;
@@ -319,6 +329,7 @@ void Forcing::force(double natural) {
 }
 
 void Forcing::begin_anew() {
+  dormant_.clear();
   survey(std::nullopt);
   first_prospect_ = prospect_;
   force(0.0);
@@ -355,6 +366,13 @@ void Forcing::look() {
     force_crowded_host();
   }
   const std::vector<UnwellParts::Part>& now = unwell_.all();
+  const auto has_woken = [&](const auto& was) {
+    return copy_.now().speeds[index(was.first)] > was.second;
+  };
+  if (std::any_of(dormant_.begin(), dormant_.end(), has_woken)) {
+    last_ = now;
+    return begin_anew();
+  }
   if (now == last_) return;
   const auto changed = std::find_if(now.begin(), now.end(), [&](const UnwellParts::Part& part) {
     return part.since_s >= failed_s_ &&

@@ -76,13 +76,15 @@ class Forcing {
   bool is_crowded_ = false;
   std::uint64_t path_ = 0;
   std::vector<UnwellParts::Part> last_;
-  double first_prospect_ = 0.0;  ///< of the last choice among all sets
+  double first_prospect_ = 0.0;                     ///< of the last choice among all sets
+  std::vector<std::pair<ModeId, double>> dormant_;  ///< modes to force that age slowly: how slowly
   // Of the survey.
-  double lasts_s_ = 0.0;   ///< time for which the followed parts stay as they are
-  double after_s_ = 0.0;   ///< time for which they are unwell after that, on average
-  double widest_s_ = 0.0;  ///< of all windows
-  double prospect_ = 0.0;  ///< about the harm to expect, as it matters
-  bool is_guess_ = false;  ///< of some window
+  double dormant_share_ = 0.0;  ///< of the choices
+  double lasts_s_ = 0.0;        ///< time for which the followed parts stay as they are
+  double after_s_ = 0.0;        ///< time for which they are unwell after that, on average
+  double widest_s_ = 0.0;       ///< of all windows
+  double prospect_ = 0.0;       ///< about the harm to expect, as it matters
+  bool is_guess_ = false;       ///< of some window
   struct Rest {
     double lasts_s = 0.0;
     bool destroys = false;

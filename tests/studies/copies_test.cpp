@@ -192,6 +192,19 @@ TEST(Copies, SeeRareBadLuckAfterOneFailure) {
   expect_known(a.service().unavailability, solve(*a.system, {}).services[0].unavailability, "");
 }
 
+/// A cold or warm standby ages in full only once the failure of the active member is noticed.
+TEST(Copies, ForceAStandbyWhenItWakes) {
+  for (const std::string dormancy : {"0 %", "10 %"}) {
+    const Answer a =
+        told(topology_of(with_policy(
+                 nodes(2, 1, "failures: {f: {mttf: 5y, mttr: 2h}}"),
+                 "active_standby, detection: {delay: {down: 0.05s}}, dormancy: " + dormancy)),
+             Laws::memoryless);
+    expect_known(a.service().unavailability, solve(*a.system, {}).services[0].unavailability,
+                 dormancy);
+  }
+}
+
 /// With two of four down a queue grows at 20 a second. After 20 s it holds two seconds of work, and
 /// retries keep the service down for the rest of the year: no cut set says so.
 TEST(Copies, SeeAnOverloadThatOutlastsItsFailures) {
