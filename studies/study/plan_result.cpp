@@ -64,8 +64,8 @@ std::optional<TooSmall> too_small(const CompiledDesign& design, const Estimates&
   return why;
 }
 
-/// A design whose runs saw no downtime is not known to be better than one that only copies saw
-/// down.
+/// A design without any downtime in its runs counts as equal to a design whose downtime only copies
+/// could see.
 double down_beside(const PlannedDesign& design, const PlannedDesign& other) {
   const auto& ours = design.estimates.services;
   const auto& theirs = other.estimates.services;

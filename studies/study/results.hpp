@@ -16,7 +16,7 @@ namespace nines {
 class DesignResult {
  public:
   explicit DesignResult(std::shared_ptr<const CompiledDesign> compiled);
-  /// One that decides nothing by itself: see `want` and `begin_copies`.
+  /// The caller decides which blocks this design gets: see `want` and `begin_copies`.
   DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t runs_at_most);
 
   /// Adds a block, and all that waited for it.

@@ -41,7 +41,7 @@ int expect_alike(const RunsSummary& plain, RunsSummary copies) {
     if (std::max(runs_that_carry(a), runs_that_carry(b)) < 50 || runs_that_carry(a) < 20) return;
     ++compared;
     const double variance = std::max(0.0, a.xx + b.xx - (a.x * a.x + b.x * b.x) / runs);
-    // Where all runs are nearly alike, their spread says nothing of one that is not.
+    // The spread of runs that are nearly alike does not show a rare run that differs.
     EXPECT_NEAR(a.x, b.x, 5.0 * std::sqrt(variance) + a.x / runs + unseen)
         << what << " in " << runs << " runs";
   };
