@@ -23,6 +23,7 @@ import time
 
 HERE = pathlib.Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
+LIBRARY = SOURCE / "topologies" / "library"
 RECORDED = HERE / "recorded.txt"
 RUNS = [16, 1600]  # at least, and at most
 QUICK_S = 0.6
@@ -79,14 +80,24 @@ def first_values(found: Figures) -> dict[str, str]:
     return values
 
 
+def texts_of_topologies() -> dict[str, str]:
+    """Of the library, and of each topology of written.yaml and generated.yaml."""
+    found = {path.stem: path.read_text(encoding="utf-8") for path in sorted(LIBRARY.glob("*.yaml"))}
+    for file in ("written.yaml", "generated.yaml"):
+        for document in (HERE / file).read_text(encoding="utf-8").split("--- # ")[1:]:
+            name, text = document.split("\n", 1)
+            found[name] = text
+    return found
+
+
 def topologies(folder: pathlib.Path) -> dict[str, pathlib.Path]:
-    """The library, and each topology of generated.yaml and written.yaml in a file of its own."""
-    found = {path.stem: path for path in sorted((SOURCE / "topologies" / "library").glob("*.yaml"))}
-    texts = [(HERE / name).read_text(encoding="utf-8") for name in ("written.yaml", "generated.yaml")]
-    for document in [document for text in texts for document in text.split("--- # ")[1:]]:
-        name, text = document.split("\n", 1)
-        found[name] = folder / f"{name}.yaml"
-        found[name].write_text(text, encoding="utf-8")
+    """Each of those in a file of its own."""
+    found = {}
+    for name, text in texts_of_topologies().items():
+        found[name] = LIBRARY / f"{name}.yaml"
+        if not found[name].exists():
+            found[name] = folder / f"{name}.yaml"
+            found[name].write_text(text, encoding="utf-8")
     return found
 
 

@@ -19,17 +19,28 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 SAID = HERE / "said.txt"
 # How long something took is another each time.
-TOOK = re.compile(r"(?<=seed 1|states)   \d+\.\d s$|(?<=  ) in [\d.]+ m?s$|, in [\d.]+ m?s", re.MULTILINE)
+TOOK = re.compile(r"(?<=seed \d|states)   \d+\.\d s$|(?<=  ) in [\d.]+ m?s$|, in [\d.]+ m?s", re.MULTILINE)
+
+
+def six_digits(number: re.Match[str]) -> str:
+    """More depend on the compiler. Nines do not count: 99.9999999 is not 100."""
+    nines = re.match(r"(0\.99|99\.)999*", number[0])
+    return f"{float(number[0]):.{min(6 + (nines[0].count('9') if nines else 0), 12)}g}"
+
+
+def printed(program: str, script: str, folder: str) -> str:
+    """What a script prints, and its exit code if that is not 0. It finds the programs of the same build."""
+    build = pathlib.Path(program).absolute().parent
+    path = os.pathsep.join([str(build), str(build.parent / "gui"), str(build.parent / "tests"), os.environ["PATH"]])
+    done = subprocess.run(["bash", "-c", script], cwd=folder, env={**os.environ, "PATH": path}, stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
+    code = f"exit code {done.returncode}\n" if done.returncode else ""
+    text = re.sub(r"\d+\.\d{7,}(e-\d+)?", six_digits, TOOK.sub("", done.stdout))
+    return f"{text.rstrip()}\n{code}"
 
 
 def said(program: str, command: str, folder: str) -> str:
-    """What a command prints, with six digits, and its exit code if that is not 0."""
-    path = os.path.dirname(os.path.abspath(program)) + os.pathsep + os.environ["PATH"]
-    done = subprocess.run(["bash", "-c", command], cwd=folder, env={**os.environ, "PATH": path}, text=True,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
-    code = f"exit code {done.returncode}\n" if done.returncode else ""
-    text = re.sub(r"\d+\.\d{7,}(e-\d+)?", lambda number: f"{float(number[0]):.6g}", TOOK.sub("", done.stdout))
-    return f"$ {command}\n{text.rstrip()}\n{code}\n"
+    return f"$ {command}\n{printed(program, command, folder)}\n"
 
 
 def main() -> int:

@@ -1,0 +1,121 @@
+#!/usr/bin/env python3
+"""Holds what the programs say of generated inputs to the digests in varied.txt: of changed topologies,
+configurations, tables, studies, command lines, and what people do in the window.
+
+    tests/figures/varied.py PROGRAM [NAME…]           compares, and exits with 1 if something differs
+    tests/figures/varied.py PROGRAM --record [NAME…]  writes these lines of varied.txt anew
+    tests/figures/varied.py PROGRAM --against OTHER   every line that two programs print differently
+    tests/figures/varied.py PROGRAM --show NAME…      the commands, and what they print
+
+A NAME is a grammar of varied/ ("tables") or one of its cases ("tables/17"). The rule `case` of a grammar
+makes a script for bash, which runs in a folder of its own; `in` leads to inputs/. The rule `cases` is their
+number, or names the topologies of which each has one: as t.yaml, and changed as changed-1.yaml and so on.
+"""
+import argparse
+import concurrent.futures
+import difflib
+import functools
+import hashlib
+import os
+import pathlib
+import re
+import sys
+import tempfile
+
+from changed import changed
+from figures import HERE, SOURCE, texts_of_topologies
+from grammar import Luck, Rules, rules_of, text_of
+from said import printed
+
+RECORDED = HERE / "varied.txt"
+CHANGED = 12  # copies of a topology
+# No input excuses these.
+BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|syntax error|Traceback|"
+                    r"out of memory|basic_string|std::|map::at|vector::|\bstod\b|\bsto[il]\b|bad_variant|bad optional|\bnan\b")
+
+
+@functools.cache
+def grammars() -> dict[str, Rules]:
+    return {path.stem: rules_of(path.read_text(encoding="utf-8")) for path in sorted((HERE / "varied").glob("*.txt"))}
+
+
+@functools.cache
+def topologies(which: str) -> dict[str, str]:
+    if which == "recorded topologies":
+        return texts_of_topologies()
+    small = [path for path in sorted((SOURCE / "tests" / "topologies" / "bad").glob("*.yaml")) if path.stat().st_size < 4096]
+    return {path.stem: path.read_text(encoding="utf-8", errors="replace") for path in small}
+
+
+def cases() -> list[str]:
+    return [f"{family}/{name}" for family, rules in grammars().items() for which in rules["cases"]
+            for name in (range(1, int(which) + 1) if which.isdigit() else topologies(which))]
+
+
+def said_of(program: str, case: str) -> str:
+    """The script of a case, and what it prints."""
+    family, name = case.split("/")
+    rules, luck = grammars()[family], Luck(case)
+    script = text_of(rules, "case", luck)
+    with tempfile.TemporaryDirectory() as folder:
+        os.symlink(HERE / "inputs", f"{folder}/in")
+        if not rules["cases"][0].isdigit():
+            text = topologies(rules["cases"][0])[name]
+            pathlib.Path(folder, "t.yaml").write_text(text, encoding="utf-8")
+            for number in range(CHANGED if "changed-" in script else 0):
+                other = changed(changed(text, luck) if number % 3 == 2 else text, luck)
+                pathlib.Path(folder, f"changed-{number + 1}.yaml").write_text(other, encoding="utf-8")
+        return f"{script}\n----\n{printed(program, script, folder)}".replace(folder, "~")
+
+
+def digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:6]
+
+
+def recorded() -> dict[str, str]:
+    """The digests by case. A line is a grammar, and some of its cases."""
+    lines = [line.split() for line in RECORDED.read_text(encoding="utf-8").splitlines()]
+    return {f"{family}/{pair.split('=')[0]}": pair.split("=")[1] for family, *pairs in lines for pair in pairs}
+
+
+def record(digests: dict[str, str]) -> None:
+    lines = []
+    for family in grammars():
+        pairs = [f"{case.split('/')[1]}={digests.get(case)}" for case in cases() if case.startswith(family + "/")]
+        lines += [" ".join([family, *pairs[at:at + 10]]) for at in range(0, len(pairs), 10)]
+    RECORDED.write_text("\n".join(lines) + "\n", encoding="utf-8")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program")
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--record", action="store_true")
+    parser.add_argument("--show", action="store_true")
+    parser.add_argument("--against", metavar="OTHER")
+    asked = parser.parse_intermixed_args()
+    chosen = [case for case in cases() if not asked.names or case in asked.names or case.split("/")[0] in asked.names]
+    with concurrent.futures.ProcessPoolExecutor(os.cpu_count()) as pool:
+        def said_by(program: str) -> dict[str, str]:
+            return dict(zip(chosen, pool.map(functools.partial(said_of, program), chosen, chunksize=4)))
+        now = said_by(asked.program)
+        before = said_by(asked.against) if asked.against else {}
+    broken = [f"{case}: {line}" for case, text in now.items() for line in text.split("\n----\n", 1)[1].splitlines()
+              if BROKEN.search(line)]
+    digests = {case: digest(text) for case, text in now.items()}
+    if asked.show:
+        print("\n".join(f"==== {case}\n{text}" for case, text in now.items()))
+    elif asked.record and not broken:
+        record({**recorded(), **digests})
+    expected = {case: digest(text) for case, text in before.items()} or recorded()
+    differ = [case for case in chosen if digests[case] != expected.get(case)]
+    for case in differ if before else []:
+        print("\n".join(difflib.unified_diff(before[case].splitlines(), now[case].splitlines(), case, case, "", "", 0)))
+    if differ and not before:
+        print(f"other than recorded; --against shows how: {' '.join(differ[:40])}")
+    print("\n".join([*broken, f"{len(chosen)} cases, {len(differ)} differ, {len(broken)} lines tell of a fault"]))
+    return int(bool(differ or broken or not chosen))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
