@@ -11,8 +11,10 @@ number is taken so many times as often, and indented lines continue it:
     <a|b|>       one of the words               <1..9>       a whole number
 
 An alternative ends without a new line; "\\n" is one. Lines that begin with "#" are comments.
+A line "+ shop.rules" stands for that file; of two rules with one name the later one counts.
 """
 import collections
+import pathlib
 import random
 import re
 from collections.abc import Sequence
@@ -47,6 +49,13 @@ def rules_of(text: str) -> Rules:
                        for times, words in re.findall(r"^(\d*)\| ?(.*(?:\n  .*)*)", rest, re.MULTILINE)
                        for _ in range(int(times or 1))]
     return rules
+
+
+def rules_in(path: pathlib.Path) -> Rules:
+    def included(line: re.Match[str]) -> str:
+        return (path.parent / line[1]).read_text(encoding="utf-8")
+
+    return rules_of(re.sub(r"^\+ (\S+)\n", included, path.read_text(encoding="utf-8"), flags=re.MULTILINE))
 
 
 def text_of(rules: Rules, start: str, luck: Luck) -> str:

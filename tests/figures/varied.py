@@ -24,7 +24,7 @@ import tempfile
 
 from changed import changed
 from figures import HERE, SOURCE, texts_of_topologies
-from grammar import Luck, Rules, rules_of, text_of
+from grammar import Luck, Rules, rules_in, text_of
 from said import printed
 
 RECORDED = HERE / "varied.txt"
@@ -36,7 +36,7 @@ BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|comman
 
 @functools.cache
 def grammars() -> dict[str, Rules]:
-    return {path.stem: rules_of(path.read_text(encoding="utf-8")) for path in sorted((HERE / "varied").glob("*.txt"))}
+    return {path.stem: rules_in(path) for path in sorted((HERE / "varied").glob("*.txt"))}
 
 
 @functools.cache
