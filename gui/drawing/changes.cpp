@@ -199,9 +199,11 @@ std::optional<WrittenAt> written_at(const Node& root, const std::string& name) {
     for (const auto& [key, value] : map->entries) {
       if (key.text == plain) return WrittenAt{section, key.text, 0, 1};
       if (key.text.find('[') == std::string::npos) {
-        // A link to a set is one link to each: "uplink.web-1".
+        // A link to a set is one link to each: "uplink.web-1". Other names with a dot are free.
         const bool of_set = std::string_view(section) == "links" &&
-                            plain.starts_with(key.text + ".") && value.find("between") != nullptr;
+                            plain.starts_with(key.text + ".") && value.find("between") != nullptr &&
+                            map->find(plain) == nullptr &&
+                            written_at(root, plain.substr(key.text.size() + 1));
         if (of_set) return WrittenAt{section, key.text, 0, 2};
         continue;
       }

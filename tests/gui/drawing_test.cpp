@@ -289,6 +289,18 @@ TEST(Changes, CopiesBringLinksThatAreWrittenAsBlocks) {
   EXPECT_EQ(link->find("latency")->text, "1ms");
 }
 
+TEST(Changes, TellALinkWithADotFromTheLinksToASet) {
+  const std::string text =
+      "components: {s: {kind: switch}, a: {kind: node}, b-1: {kind: node}}\n"
+      "links:\n  up: {between: [s, b-*]}\n  up.a: {between: [s, a]}\n";
+  DocumentEdit edit(text);
+  EXPECT_EQ(written_at(edit.root(), "up.b-1").value_or(WrittenAt{}).key, "up");
+  EXPECT_EQ(written_at(edit.root(), "up.a").value_or(WrittenAt{}).key, "up.a");
+  ASSERT_FALSE(written_at(edit.root(), "up.a-1"));  // else the search for a free name never ends
+  paste(edit, text);
+  EXPECT_NE(edit.find({"links", "up.a-1"}), nullptr) << edit.text();
+}
+
 TEST(PathAt, TellsTheKeysAround) {
   const DocumentEdit edit(kShop);
   const auto at = [&](const char* text) {
