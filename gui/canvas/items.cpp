@@ -239,8 +239,8 @@ void EdgeItem::follow() {
   };
   QPointF a = border(from_->pos(), to_->pos());
   QPointF b = border(to_->pos(), from_->pos());
-  if (kind_ == Kind::stream) {
-    // Beside what else joins the two.
+  if (kind_ == Kind::stream && a != b) {
+    // Beside what else joins the two. Boxes that overlap leave no line, and so no side.
     const QLineF line(a, b);
     const QLineF normal = line.normalVector().unitVector();
     const QPointF aside(normal.dx() * 10, normal.dy() * 10);

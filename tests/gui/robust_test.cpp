@@ -33,6 +33,15 @@ TEST_F(Robust, OpensEveryTopologyOfTheLibrary) {
   }
 }
 
+TEST_F(Robust, DrawsAStreamBetweenPartsThatOverlap) {
+  document().type(
+      "nines: 1\ncomponents: {a: {kind: node}, b: {kind: node}}\n"
+      "groups: {db: {policy: primary_replica, members: [a, b]}}\n"
+      "layout: {a: [0, 0], b: [20, 10]}\n");
+  ASSERT_EQ(window().scene().edges().size(), 1u);
+  EXPECT_EQ(window().scene().edges().begin()->second->boundingRect().center(), QPointF(10, 5));
+}
+
 TEST_F(Robust, OpensWhatIsMalformed) {
   std::vector<std::string> bad;
   for (const auto& entry :
