@@ -135,9 +135,13 @@ nines_test(coverage_tests LABEL long SOURCES studies/coverage_test.cpp LIBRARIES
 
 if(NINES_GUI)
   nines_test(drawing_tests AT_ONCE LABEL gui SOURCES gui/drawing_test.cpp LIBRARIES nines_drawing)
+  add_library(nines_driver STATIC gui/driver.cpp)
+  target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
+  # The window for the scripts of figures/varied.
+  add_executable(nines_driven gui/driven.cpp)
+  target_link_libraries(nines_driven PRIVATE nines_driver)
   add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp gui/main.cpp gui/robust_test.cpp gui/run_test.cpp gui/shown_test.cpp)
-  target_link_libraries(gui_tests PRIVATE nines_gui nines_places nines_quick Qt6::Test GTest::gtest
-    nlohmann_json::nlohmann_json)
+  target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui)
   # One process for each file of tests: a window takes longer to start than most of them to run.
   foreach(name Draw Running Play Lessons Robust Words Charts Program Korean Classroom Shown EventLoop)

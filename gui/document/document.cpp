@@ -3,7 +3,6 @@
 #include <stdexcept>
 
 #include <QCryptographicHash>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -28,7 +27,7 @@ class TextChange final : public QUndoCommand {
     at_ = head;
     removed_ = before.substr(head, before.size() - head - tail);
     added_ = after.substr(head, after.size() - head - tail);
-    time_.start();
+    done_ms_ = document.now_ms();
   }
 
   int id() const override { return merge_.isEmpty() ? -1 : 1; }
@@ -37,7 +36,7 @@ class TextChange final : public QUndoCommand {
     const auto& next = *static_cast<const TextChange*>(other);
     if (next.merge_ != merge_) return false;
     constexpr qint64 kPause_ms = 1500;
-    if (time_.elapsed() > kPause_ms) return false;
+    if (next.done_ms_ - done_ms_ > kPause_ms) return false;
     if (merge_ == kTyping) {
       // One word after the other; a blank or a new line begins another command.
       const bool goes_on = next.removed_.empty() && next.at_ == at_ + added_.size();
@@ -55,7 +54,7 @@ class TextChange final : public QUndoCommand {
       added_ = both.added_;
       setObsolete(removed_ == added_);
     }
-    time_.restart();
+    done_ms_ = next.done_ms_;
     return true;
   }
 
@@ -76,7 +75,7 @@ class TextChange final : public QUndoCommand {
   std::size_t at_ = 0;
   std::string removed_;
   std::string added_;
-  QElapsedTimer time_;
+  qint64 done_ms_ = 0;
 };
 
 Document::Document(QObject* parent) : QObject(parent), loaded_{Source("", "")} {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QString>
 #include <QUndoStack>
@@ -54,6 +55,8 @@ class Document final : public QObject {
               const QString& merge = {});
   /// The text as somebody has typed it.
   void type(const std::string& text);
+  /// Clock that decides whether a change follows another soon enough to join it. Tests replace it.
+  std::function<qint64()> now_ms = [] { return QDeadlineTimer::current().deadline(); };
 
  Q_SIGNALS:
   /// The text is another, and everything that follows from it.

@@ -52,6 +52,9 @@ inline void add_list(QStringList& out, QString line, const QStringList& items,
   out << line;
 }
 
+/// Halves and tenths are common, and must not lie where the last bit decides.
+inline QByteArray rounded(double pixels) { return QByteArray::number(pixels + 0.0013, 'f', 1); }
+
 /// Takes down by their colours shapes with their places, and texts.
 class Sheet final : public QPaintDevice, public QPaintEngine {
  public:
@@ -64,22 +67,44 @@ class Sheet final : public QPaintDevice, public QPaintEngine {
   bool end() override { return true; }
   Type type() const override { return User; }
   void updateState(const QPaintEngineState&) override {}
-  void drawPixmap(const QRectF&, const QPixmap&, const QRectF&) override {}
-  void drawPoints(const QPointF*, int) override {}
-  void drawPath(const QPainterPath& path) override { note(path.boundingRect()); }
+  void drawPixmap(const QRectF& at, const QPixmap&, const QRectF&) override {
+    note_exactly(at, "picture");
+  }
+  void drawPoints(const QPointF* points, int count) override {
+    note_exactly({*points, *points}, QString::number(count) + " points");
+  }
+  void drawPath(const QPainterPath& path) override { note(path); }
   void drawPolygon(const QPointF* points, int count, PolygonDrawMode) override {
-    note(QPolygonF(QList<QPointF>(points, points + count)).boundingRect());
+    QPainterPath path;
+    path.addPolygon(QList<QPointF>(points, points + count));
+    note(path);
   }
   /// But titles of areas, in colours of their own: they are cut where a font is wide.
-  void drawTextItem(const QPointF&, const QTextItem& item) override {
+  void drawTextItem(const QPointF& at, const QTextItem& item) override {
+    const QFont font = item.font();
+    note_exactly({at, at},
+                 item.text() + (font.bold() ? " bold " : " ") + QString::number(font.pixelSize()));
     const QString color = name_of(state->pen().color());
     if (!color.startsWith('#')) by_look["  text " + color + ":"] << item.text();
   }
   std::map<QString, QStringList> by_look;
+  QStringList exactly;  ///< everything, in its order; depends on fonts
 
  private:
-  void note(const QRectF& own) {
+  void note_exactly(const QRectF& own, const QString& what) {
     const QRectF box = state->transform().mapRect(own);
+    const QPen& pen = state->pen();
+    const QBrush& brush = state->brush();
+    exactly << what + QString::asprintf(" at %s,%s %sx%s pen %d %.2f %08x brush %08x",
+                                        rounded(box.x()).data(), rounded(box.y()).data(),
+                                        rounded(box.width()).data(), rounded(box.height()).data(),
+                                        pen.style(), pen.widthF(), pen.color().rgba(),
+                                        brush.style() == Qt::NoBrush ? 0 : brush.color().rgba());
+  }
+
+  void note(const QPainterPath& path) {
+    note_exactly(path.boundingRect(), "line of " + rounded(path.length()));
+    const QRectF box = state->transform().mapRect(path.boundingRect());
     const QPen& pen = state->pen();
     const QBrush& brush = state->brush();
     const bool border = pen.style() != Qt::NoPen;

@@ -45,9 +45,13 @@ inline bool says(const QWidget& in, const char* words) {
 
 class Window : public ::testing::Test {
  protected:
+  /// `home`: the folder of settings and files; empty: a temporary folder.
+  explicit Window(const QString& home = {}) : home_(home.isEmpty() ? folder_.path() : home) {}
+
   void SetUp() override {
-    window_ = std::make_unique<MainWindow>(folder_.path());
-    window_->set_language("en");
+    const bool first = !QFile::exists(file("nines-gui.ini"));
+    window_ = std::make_unique<MainWindow>(home_);
+    if (first) window_->set_language("en");
     asks_about_changes_ =
         std::exchange(window_->ask_about_changes, [] { return MainWindow::Answer::discard; });
     window_->resize(1280, 800);
@@ -57,7 +61,7 @@ class Window : public ::testing::Test {
 
   MainWindow& window() { return *window_; }
   Document& document() { return window_->document(); }
-  QString file(const QString& name) const { return folder_.path() + "/" + name; }
+  QString file(const QString& name) const { return home_ + "/" + name; }
 
   /// Drags a kind from the palette to a place on the canvas.
   void drop(const QString& kind, QPointF at) {
@@ -73,20 +77,21 @@ class Window : public ::testing::Test {
 
   /// Presses at one place of the canvas and lets go at another; before that, somebody may look.
   void drag(
-      QPointF from, QPointF to, const std::function<void()>& look = [] {}) {
+      QPointF from, QPointF to, const std::function<void()>& look = [] {},
+      Qt::KeyboardModifiers keys = {}) {
     QWidget* port = window_->canvas().viewport();
     const QPoint a = window_->canvas().mapFromScene(from);
     const QPoint b = window_->canvas().mapFromScene(to);
-    QTest::mousePress(port, Qt::LeftButton, Qt::NoModifier, a);
+    QTest::mousePress(port, Qt::LeftButton, keys, a);
     // The view starts to move things when the pointer has.
     for (const double share : {0.3, 0.6, 1.0}) {
       const QPoint at = a + (b - a) * share;
       QMouseEvent move(QEvent::MouseMove, at, port->mapToGlobal(at), Qt::NoButton, Qt::LeftButton,
-                       Qt::NoModifier);
+                       keys);
       QApplication::sendEvent(port, &move);
     }
     look();
-    QTest::mouseRelease(port, Qt::LeftButton, Qt::NoModifier, b);
+    QTest::mouseRelease(port, Qt::LeftButton, keys, b);
   }
 
   QPointF place_of(const QString& name) {
@@ -96,6 +101,7 @@ class Window : public ::testing::Test {
   }
 
   QTemporaryDir folder_;
+  QString home_;
   std::unique_ptr<MainWindow> window_;
   std::function<MainWindow::Answer()> asks_about_changes_;  ///< as the window does by itself
 };
