@@ -273,6 +273,10 @@ struct Store::Open {
       ::close(std::exchange(lock, -1));
     }
   }
+  bool has_beside(const char* ending) const {
+    struct stat log {};
+    return stat((path + ending).c_str(), &log) == 0 && log.st_size > 0;
+  }
   /// To read, also where nothing may be written: then a store without a log cannot change.
   void connect_to_read(int flags) {
     connect(flags);
@@ -282,12 +286,12 @@ struct Store::Open {
     }
     const int code = sqlite3_errcode(database);
     if (code != SQLITE_READONLY && code != SQLITE_CANTOPEN) return;  // the next one tells
-    struct stat log {};
-    if (stat((path + "-wal").c_str(), &log) == 0 && log.st_size > 0) {
-      throw StoreError(fmt::format(
-          "{}: was not closed, and its folder cannot be written\nhint: copy it with its "
-          "-wal file to a folder of yours",
-          path));
+    for (const char* ending : {"-wal", "-journal"}) {
+      if (!has_beside(ending)) continue;
+      throw StoreError(
+          fmt::format("{}: was not closed, and its folder cannot be written\nhint: copy it with "
+                      "its {} file to a folder of yours",
+                      path, ending));
     }
     sqlite3_close_v2(std::exchange(database, nullptr));
     connect(SQLITE_OPEN_READONLY, "?immutable=1");
@@ -444,10 +448,12 @@ Store Store::open(const std::string& path, Access access) {
   check_header(path);
   if (access == Access::write) open->lock_for_writing();
   {
-    // First a look that cannot change anything.
+    // First a look that cannot change anything. But a commit that was cut off is rolled back, which
+    // only a connection that may write can do (SQLite, "Atomic Commit", section 4).
     Open look;
     look.path = path;
-    look.connect_to_read(SQLITE_OPEN_READONLY);
+    look.connect_to_read(look.has_beside("-journal") ? SQLITE_OPEN_READWRITE
+                                                     : SQLITE_OPEN_READONLY);
     try {
       Statement check(look.database, path, "PRAGMA quick_check(1)");
       const bool row = check.step();

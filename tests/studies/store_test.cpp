@@ -121,6 +121,25 @@ TEST_F(StoreInProcess, IsNotHeirToWhatAnotherLeft) {
   EXPECT_EQ(figures_in(loaded, Store::open(at("merged.db"), Store::Access::read)), whole);
 }
 
+/// On a network file system a store has a rollback journal, and a kill leaves half a commit in it.
+TEST_F(StoreInProcess, RollsBackACommitThatWasCutOff) {
+  const LoadedStudy loaded = small_study();
+  const std::vector<double> whole = undisturbed(loaded);
+  sqlite3* file = nullptr;
+  ASSERT_EQ(sqlite3_open(at("whole.db").c_str(), &file), SQLITE_OK);
+  // With so small a cache the changed pages go to the file before the commit.
+  const char* const half =
+      "PRAGMA cache_size = 1; BEGIN; UPDATE block SET summary = zeroblob(20000)";
+  ASSERT_EQ(sqlite3_exec(file, half, nullptr, nullptr, nullptr), SQLITE_OK);
+  for (const char* name : {"read.db", "write.db"}) {
+    fs::copy_file(at("whole.db"), at(name));
+    fs::copy_file(at("whole.db-journal"), at(name) + "-journal");
+  }
+  sqlite3_close(file);
+  EXPECT_EQ(figures_in(loaded, Store::open(at("read.db"), Store::Access::read)), whole);
+  EXPECT_EQ(figures_in(loaded, Store::open(at("write.db"), Store::Access::write)), whole);
+}
+
 /// As the first release left it: layout 2, blocks without values of their own, another hash.
 void make_old(const std::string& path, const LoadedStudy& loaded) {
   std::vector<std::pair<std::int64_t, std::string>> blocks;

@@ -90,7 +90,9 @@ std::string exported(const std::string& store, const char* format = "--json") {
 std::map<std::int64_t, std::string> blocks_in(const std::string& store) {
   std::map<std::int64_t, std::string> blocks;
   sqlite3* database = nullptr;
-  if (sqlite3_open_v2(store.c_str(), &database, SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK) {
+  // A kill while the journal mode changes leaves a journal, which only a writer can roll back.
+  const int flags = fs::exists(store + "-journal") ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY;
+  if (sqlite3_open_v2(store.c_str(), &database, flags, nullptr) == SQLITE_OK) {
     sqlite3_stmt* get = nullptr;
     sqlite3_prepare_v2(database, "SELECT id, summary FROM block", -1, &get, nullptr);
     while (sqlite3_step(get) == SQLITE_ROW) {
