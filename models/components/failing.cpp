@@ -319,7 +319,7 @@ CompiledComponent compile_failing(const std::string& name, const Settings& setti
     CompiledMode compiled = compiled_mode(failures[i], id, settings);
     if (mode.has("repair")) {
       const Settings& repair = mode.record("repair");
-      jobs.push_back({name + "/" + compiled.name, repair.names("crew").front().name, id,
+      jobs.push_back({name + "/" + compiled.name, repair.name("crew").name, id,
                       static_cast<int>(repair.number("priority"))});
     } else if (const std::optional<WorkOfCrew> job = work_of(*repair_of(mode))) {
       jobs.push_back({name + "/" + compiled.name, job->crew, id});

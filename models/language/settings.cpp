@@ -1,7 +1,5 @@
 #include "models/language/settings.hpp"
 
-#include <algorithm>
-
 #include "engine/base/check.hpp"
 
 namespace nines {
@@ -14,17 +12,22 @@ const T& get(const Settings& settings, const std::string& key) {
   return *value;
 }
 
+template <class T>
+const std::vector<T>& list(const Settings& settings, const std::string& key) {
+  static const std::vector<T> none;
+  return settings.has(key) ? get<std::vector<T>>(settings, key) : none;
+}
+
 }  // namespace
 
 const Setting& Settings::at(const std::string& key) const {
   const auto it = values.find(key);
-  CHECK(it != values.end(), "no setting '{}'", key);
-  return it->second;
+  if (it != values.end()) return it->second;
+  CHECK(has_refused(key) && refused.at(key).is_default, "no setting '{}'", key);
+  return refused.at(key);
 }
 
-bool Settings::has_refused(const std::string& key) const {
-  return std::find(refused.begin(), refused.end(), key) != refused.end();
-}
+bool Settings::has_refused(const std::string& key) const { return refused.contains(key); }
 
 double Settings::number(const std::string& key) const { return get<double>(*this, key); }
 double Settings::number_or(const std::string& key, double otherwise) const {
@@ -37,16 +40,18 @@ const LawPtr& Settings::law(const std::string& key) const { return get<LawPtr>(*
 const std::string& Settings::text(const std::string& key) const {
   return get<std::string>(*this, key);
 }
+const NamedAt& Settings::name(const std::string& key) const {
+  return get<std::vector<NamedAt>>(*this, key).front();
+}
 const std::vector<NamedAt>& Settings::names(const std::string& key) const {
-  return get<std::vector<NamedAt>>(*this, key);
+  return list<NamedAt>(*this, key);
 }
 const std::vector<Bundle>& Settings::bundles(const std::string& key) const {
-  return get<std::vector<Bundle>>(*this, key);
+  return list<Bundle>(*this, key);
 }
 bool Settings::truth(const std::string& key) const { return has(key) && get<bool>(*this, key); }
 const std::vector<Entry>& Settings::table(const std::string& key) const {
-  static const std::vector<Entry> none;
-  return has(key) ? get<std::vector<Entry>>(*this, key) : none;
+  return list<Entry>(*this, key);
 }
 const std::string& Settings::chosen(const std::string& key) const {
   const Settings& choice = record(key);

@@ -38,7 +38,9 @@ struct Entry;
 /// Values by key. A key that the document leaves out has its default, or is absent.
 struct Settings {
   std::map<std::string, Setting> values;
-  std::vector<std::string> refused;  ///< keys that are given, but wrong: they have their message
+  /// Keys that are given, but wrong: they have their message. Their defaults stand in for them, so
+  /// that the rest of a draft can be checked; a key without a default has no value here.
+  std::map<std::string, Setting> refused;
   Place place;
 
   bool has(const std::string& key) const { return values.count(key) != 0; }
@@ -50,9 +52,10 @@ struct Settings {
   const std::vector<double>& numbers(const std::string& key) const;
   const LawPtr& law(const std::string& key) const;
   const std::string& text(const std::string& key) const;
-  const std::vector<NamedAt>& names(const std::string& key) const;
-  const std::vector<Bundle>& bundles(const std::string& key) const;
-  bool truth(const std::string& key) const;  ///< false if absent
+  const NamedAt& name(const std::string& key) const;
+  const std::vector<NamedAt>& names(const std::string& key) const;   ///< none if absent
+  const std::vector<Bundle>& bundles(const std::string& key) const;  ///< none if absent
+  bool truth(const std::string& key) const;                          ///< false if absent
   const Settings& record(const std::string& key) const;
   /// The entries of a table or a list; none if it is absent.
   const std::vector<Entry>& table(const std::string& key) const;

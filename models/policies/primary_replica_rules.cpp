@@ -150,7 +150,7 @@ class Streams {
     std::map<std::size_t, std::size_t> from;
     for (std::size_t m = 0; m < all.size(); ++m) {
       if (!all[m].fed_from) continue;
-      const NamedAt& name = all[m].stream->names("from").front();
+      const NamedAt& name = all[m].stream->name("from");
       const auto at = std::find_if(all.begin(), all.end(), [&](const MemberFacts& member) {
         return !member.is_group() && member.name == name.name;
       });

@@ -287,7 +287,7 @@ class StudyReader {
   std::string hint_of_values(const Settings& factor) const {
     const Parameter* parameter = nullptr;
     if (factor.has("path")) {
-      parameter = resolve_path(loaded_.base->root, factor.names("path").front().name).parameter;
+      parameter = resolve_path(loaded_.base->root, factor.name("path").name).parameter;
       if (parameter == nullptr) return {};
     }
     const std::string values = example_of_values(parameter);
@@ -366,7 +366,7 @@ class StudyReader {
 
   /// How many components a range stands for.
   void read_count(Factor& factor, const Node& node, const Settings& s) {
-    const NamedAt& name = s.names("count").front();
+    const NamedAt& name = s.name("count");
     std::vector<std::string> ranges;
     const MapEntry* found = nullptr;
     std::string found_in;
@@ -540,7 +540,7 @@ class StudyReader {
   void read_trim(Study& study) {
     study.trim.untouched = settings_.truth("untouched");
     if (!settings_.has("experiment")) return;
-    const NamedAt& name = settings_.names("experiment").front();
+    const NamedAt& name = settings_.name("experiment");
     try {
       study.experiment.horizon_s =
           horizon_of_experiment_s(*topology(), study.trim.experiment = name.name);

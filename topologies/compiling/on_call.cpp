@@ -43,7 +43,7 @@ class OnCall {
   void add(std::size_t a) {
     const TopologyAlert& alert = topology_.alerts[a];
     std::vector<Watched> watched;
-    std::vector<Told>& told = told_[alert.settings.names("calls").front().name];
+    std::vector<Told>& told = told_[alert.settings.name("calls").name];
     const std::size_t before = told.size();
     for (Target& target : targets_of(topology_, alert, usable_, system_)) {
       told.push_back({a, std::move(target.of), {}});
@@ -59,7 +59,7 @@ class OnCall {
     if (compiled.alarm == kNone<CellId>) return;
     CalledJob job;
     job.name = "false alarm of " + alert.name;
-    job.crew = alert.settings.names("calls").front().name;
+    job.crew = alert.settings.name("calls").name;
     job.alarm = compiled.alarm;
     alarms_.push_back(std::move(job));
   }

@@ -50,7 +50,7 @@ double longest_wait_for_people_s(const Topology& topology) {
     for (std::size_t m = 0; m < failures.size() && component.number_in_range == 0; ++m) {
       const Settings& mode = failures[m].settings;
       if (mode.has("repair")) {
-        const std::string& crew = mode.record("repair").names("crew").front().name;
+        const std::string& crew = mode.record("repair").name("crew").name;
         longest_s = std::max(longest_s, wait_for_crew_s(topology, crew));
       } else if (mode.has("time_to_repair")) {
         const std::optional<WorkOfCrew> job = work_of(*mode.law("time_to_repair"));

@@ -70,7 +70,7 @@ std::shared_ptr<const Settings> never_replaced(const std::shared_ptr<const Setti
 void drop_idle_crews(Topology& topology) {
   const std::set<std::string> busy = crews_with_work(topology);
   std::erase_if(topology.alerts, [&](const TopologyAlert& alert) {
-    return busy.count(alert.settings.names("calls").front().name) == 0;
+    return busy.count(alert.settings.name("calls").name) == 0;
   });
   std::erase_if(topology.crews,
                 [&](const TopologyCrew& crew) { return busy.count(crew.name) == 0; });

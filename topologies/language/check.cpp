@@ -471,6 +471,7 @@ void Checker::entry(const Node& key, const Node& child, const Parameter& p, Sett
   if (child.kind == Node::Kind::null && p.type != Type::table) {
     diagnostics_.add(key.place,
                      fmt::format("'{}' has no value; expected {}", p.key, expected_of(p)));
+    settings.refused.emplace(p.key, of_default(p).value_or(Setting{}));
     return;
   }
   Setting setting;
@@ -487,7 +488,7 @@ void Checker::entry(const Node& key, const Node& child, const Parameter& p, Sett
   if (ok) {
     settings.values.emplace(p.key, std::move(setting));
   } else {
-    settings.refused.push_back(p.key);
+    settings.refused.emplace(p.key, of_default(p).value_or(Setting{}));
   }
 }
 

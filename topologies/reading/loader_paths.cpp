@@ -59,6 +59,7 @@ bool passes(const Settings& service, const char* path, const std::string& group)
 /// A path with one more step, before the last: "write reads: [cache, db]".
 std::string hint_of_path(const Settings& service, const char* path, const std::string& group) {
   std::vector<Bundle> steps = service.bundles(path);
+  if (steps.empty()) return {};
   steps.insert(steps.end() - 1, Bundle{{}, {{group, {}}}, {}});
   return fmt::format("write {}: {}", path, written(steps));
 }
@@ -73,7 +74,7 @@ void Loader::read_services() {
     service.place = entry.name.place;
     const Settings& s = entry.settings;
     if (s.has("from")) {
-      const NamedAt& from = s.names("from").front();
+      const NamedAt& from = s.name("from");
       const auto it = component_of_.find(from.name);
       if (it == component_of_.end()) {
         if (!some_components_are_missing_) {

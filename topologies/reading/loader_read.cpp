@@ -286,7 +286,7 @@ void Loader::read_faults() {
   for (const Entry& entry : settings_.table("faults")) {
     const Settings& s = entry.settings;
     if (!s.has("component")) continue;
-    const NamedAt& name = s.names("component").front();
+    const NamedAt& name = s.name("component");
     const std::optional<Ref> ref = needed(name, true);
     if (!ref) continue;
     if (ref->group) {
@@ -480,7 +480,7 @@ void Loader::read_work() {
   for (const Entry& entry : settings_.table("work")) {
     const Settings& s = entry.settings;
     if (!s.has("of") || !s.has("when") || !s.has("takes")) continue;
-    const NamedAt& name = s.names("of").front();
+    const NamedAt& name = s.name("of");
     const std::optional<std::size_t> at = group_called(name);
     if (!at) continue;
     const TopologyGroup& group = topology_.groups[*at];

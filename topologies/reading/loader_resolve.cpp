@@ -338,10 +338,10 @@ void Loader::find_needs() {
     group.needs = clauses_of(group.settings, true);
     if (group.settings.has("backup") && group.policy != nullptr && group.policy->stores_data &&
         group.settings.record("backup").has("by")) {
-      group.backed_up_by = needed(group.settings.record("backup").names("by").front(), true);
+      group.backed_up_by = needed(group.settings.record("backup").name("by"), true);
     }
     if (group.settings.has("sessions") && group.settings.chosen("sessions") == "store") {
-      const NamedAt& name = group.settings.record("sessions").names("store").front();
+      const NamedAt& name = group.settings.record("sessions").name("store");
       const std::optional<std::size_t> store = group_called(name, {group.name});
       if (store && topology_.groups[*store].shard) {
         no_shards_here(name);
@@ -351,14 +351,13 @@ void Loader::find_needs() {
     }
     if (group.settings.has("detection") && group.settings.chosen("detection") == "heartbeat") {
       const Settings& heartbeat = group.settings.record("detection").record("heartbeat");
-      for (const NamedAt& over :
-           heartbeat.has("over") ? heartbeat.names("over") : std::vector<NamedAt>{}) {
+      for (const NamedAt& over : heartbeat.names("over")) {
         const std::vector<std::size_t> found = components_called(over);
         group.heartbeats_over.insert(group.heartbeats_over.end(), found.begin(), found.end());
       }
     }
     if (!group.settings.has("witness")) continue;
-    const NamedAt& name = group.settings.names("witness").front();
+    const NamedAt& name = group.settings.name("witness");
     const auto witness = component_of_.find(name.name);
     if (witness == component_of_.end()) {
       std::vector<std::string> names = member_names();
@@ -390,7 +389,7 @@ void Loader::find_hosts(TopologyComponent& component) {
     }
   }
   if (!s.has("scheduler")) return;
-  const NamedAt& name = s.names("scheduler").front();
+  const NamedAt& name = s.name("scheduler");
   const auto group = group_of_.find(name.name);
   if (group != group_of_.end() && topology_.groups[group->second].shard) {
     no_shards_here(name);
@@ -416,7 +415,7 @@ void Loader::find_first_hosts() {
     if (there.empty()) there.push_back(0);
     component.first_host = there[component.number_in_range % there.size()];
     const Settings& runs_on = component.settings->record("runs_on");
-    if (runs_on.has("first_host")) start_on(component, runs_on.names("first_host").front(), there);
+    if (runs_on.has("first_host")) start_on(component, runs_on.name("first_host"), there);
   }
 }
 
@@ -534,7 +533,7 @@ void Loader::find_streams() {
   for (TopologyComponent& stream : topology_.components) {
     if (!stream.is(Part::stream) || !stream.settings->has("to")) continue;
     const auto find = [&](const char* key) -> std::optional<std::size_t> {
-      const NamedAt& name = stream.settings->names(key).front();
+      const NamedAt& name = stream.settings->name(key);
       const auto it = component_of_.find(name.name);
       if (it != component_of_.end()) return it->second;
       no_such(name, "component", component_names());

@@ -100,7 +100,7 @@ bool is_repaired_by(const std::string& crew, const TopologyComponent& component)
   return std::any_of(failures.begin(), failures.end(), [&](const Entry& mode) {
     const Settings& s = mode.settings;
     if (s.has("repair") && s.record("repair").has("crew")) {
-      return s.record("repair").names("crew").front().name == crew;
+      return s.record("repair").name("crew").name == crew;
     }
     const std::optional<WorkOfCrew> work =
         s.has("time_to_repair") ? work_of(*s.law("time_to_repair")) : std::nullopt;
@@ -120,7 +120,7 @@ bool is_about_groups(std::string_view rule) {
 std::set<std::string> told_by_alerts(const Topology& topology) {
   std::set<std::string> told;
   for (const TopologyAlert& alert : topology.alerts) {
-    told.insert(alert.settings.names("calls").front().name);
+    told.insert(alert.settings.name("calls").name);
   }
   return told;
 }
@@ -174,7 +174,7 @@ void warn_of_alerts(const Topology& topology, Diagnostics& diagnostics) {
   std::map<std::string, std::vector<Heard>> by_crew;
   for (const TopologyAlert& alert : topology.alerts) {
     warn_of_gaps(alert, diagnostics);
-    by_crew[alert.settings.names("calls").front().name].push_back(heard_by(alert, topology, parts));
+    by_crew[alert.settings.name("calls").name].push_back(heard_by(alert, topology, parts));
   }
   for (const TopologyCrew& crew : topology.crews) {
     const std::vector<Heard>& alerts = by_crew[crew.name];
@@ -204,7 +204,7 @@ std::set<std::string> crews_with_work(const Topology& topology) {
     for (const Entry& mode : component.settings->table("failures")) {
       if (!mode.settings.has("repair")) continue;
       const Settings& repair = mode.settings.record("repair");
-      if (repair.has("crew")) busy.insert(repair.names("crew").front().name);
+      if (repair.has("crew")) busy.insert(repair.name("crew").name);
     }
   }
   for (const NamedAt& crew : crews_in_laws(topology)) busy.insert(crew.name);
@@ -289,16 +289,16 @@ void Loader::read_alert(const Entry& entry) {
     }
     if (rule != nullptr) check_watched(alert, name, rule);
   }
-  for (const NamedAt& name : s.has("needs") ? s.names("needs") : std::vector<NamedAt>{}) {
+  for (const NamedAt& name : s.names("needs")) {
     if (const std::optional<Ref> ref = needed(name, true)) alert.needs.push_back(*ref);
   }
-  const std::string& crew = s.names("calls").front().name;
+  const std::string& crew = s.name("calls").name;
   const auto called = std::find_if(topology_.crews.begin(), topology_.crews.end(),
                                    [&](const TopologyCrew& each) { return each.name == crew; });
   if (called == topology_.crews.end()) {
     std::vector<std::string> names;
     for (const TopologyCrew& each : topology_.crews) names.push_back(each.name);
-    diagnostics_.add(s.names("calls").front().place, fmt::format("no crew is called '{}'", crew),
+    diagnostics_.add(s.name("calls").place, fmt::format("no crew is called '{}'", crew),
                      names.empty()
                          ? fmt::format("write crews: {{{}: {{size: 1}}}} in the topology", crew)
                          : suggest(crew, names));

@@ -97,7 +97,7 @@ void Loader::read_experiments() {
   for (const Entry& entry : settings_.table("experiments")) {
     const Settings& s = entry.settings;
     if (!s.has("of") || !s.has("when") || !s.has("for")) continue;
-    const NamedAt& name = s.names("of").front();
+    const NamedAt& name = s.name("of");
     const std::optional<std::size_t> at = group_called(name);
     if (!at) continue;
     const TopologyGroup& group = topology_.groups[*at];

@@ -523,7 +523,7 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
       if (!mode.settings.has("repair")) continue;
       const Settings& repair = mode.settings.record("repair");
       if (!repair.has("crew")) continue;
-      const NamedAt& name = repair.names("crew").front();
+      const NamedAt& name = repair.name("crew");
       const auto it = crews.find(name.name);
       if (it == crews.end()) {
         diagnostics.add(name.place, fmt::format("no crew is called '{}'", name.name),

@@ -184,7 +184,7 @@ class Assumptions {
     for (const TopologyComponent& component : topology_.components) {
       for (const Entry& entry : component.settings->table("failures")) {
         if (!entry.settings.has("repair")) continue;
-        jobs += entry.settings.record("repair").names("crew").front().name == crew ? 1 : 0;
+        jobs += entry.settings.record("repair").name("crew").name == crew ? 1 : 0;
       }
     }
     return jobs;
@@ -204,7 +204,7 @@ class Assumptions {
         say("repairs wait for people");
       }
       if (!entry.settings.has("repair")) continue;
-      const std::string& crew = entry.settings.record("repair").names("crew").front().name;
+      const std::string& crew = entry.settings.record("repair").name("crew").name;
       for (const TopologyCrew& of : topology_.crews) {
         if (of.name != crew) continue;
         if (of.is_called) say("repairs wait for people");
