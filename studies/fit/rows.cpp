@@ -34,8 +34,8 @@ class RowFilter {
         sums_.add(label.place, source);
       } else if (is_remark_at(r)) {
         remarks_.add(label.place, source);
-      } else if (is_too_wide(r)) {
-        wide_.add(cells_.cell(r, columns_.back().at + 1).place, source);
+      } else if (const std::optional<Place> extra = beyond_columns(r)) {
+        wide_.add(*extra, source);
       } else {
         rows.push_back(r);
       }
@@ -66,11 +66,11 @@ class RowFilter {
     return !by_sign || !has_time(row);
   }
 
-  bool is_too_wide(std::size_t row) const {
+  std::optional<Place> beyond_columns(std::size_t row) const {
     for (std::size_t c = columns_.back().at + 1; c < cells_.width(row); ++c) {
-      if (!cells_.cell(row, c).text.empty()) return true;
+      if (!cells_.cell(row, c).text.empty()) return cells_.cell(row, c).place;
     }
-    return false;
+    return std::nullopt;
   }
 
   /// "Mean", "Max": only rows at the end of the table; a host may be called so.

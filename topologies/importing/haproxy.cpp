@@ -85,7 +85,7 @@ class Importer {
 
   void build() {
     ways_.emplace(file_.sections, remarks_);
-    const std::vector<HaproxyWay> ways = ways_->find();
+    std::vector<HaproxyWay> ways = ways_->find();
     if (ways.empty()) {
       is_empty_ = true;
       diagnostics_.add({0, 0},
@@ -96,8 +96,9 @@ class Importer {
     machines_.emplace(file_.sections, *ways_, draft_, remarks_);
     const std::string balancer = draft_.free_name("haproxy");
     draft_.components.push_back({balancer, DraftType::balancer, machines_->own()});
-    for (const HaproxyWay& way : ways) {
+    for (HaproxyWay& way : ways) {
       add_group(*way.to);
+      keep_apart(way);
       for (const HaproxySection* other : way.otherwise) add_group(*other);
     }
     const std::string edge = draft_.free_name("edge");
@@ -117,6 +118,28 @@ class Importer {
         "parts\n"
         "# fail, how long repairs take and how many requests come are ordinary values: put "
         "yours.\n";
+  }
+
+  /// A group counts each component once: a stand-in with a machine of those before it is left out.
+  void keep_apart(HaproxyWay& way) {
+    std::set<std::string> before;
+    const auto shares = [&](const HaproxySection* one) {
+      std::set<std::string> own;
+      for (const HaproxyServer& server : one->servers) {
+        if (server.serves() && ways_->behind(server) == nullptr)
+          own.insert(machines_->key_of(server));
+      }
+      if (std::ranges::any_of(own, [&](const auto& key) { return before.contains(key); })) {
+        remarks_.add(one->name.place,
+                     "{} has a machine of the backend that it stands in for: left out",
+                     one->name.text);
+        return true;
+      }
+      before.merge(own);
+      return false;
+    };
+    shares(way.to);
+    std::erase_if(way.otherwise, shares);
   }
 
   /// A group of a backend and those that stand in for it while it has too few servers.
@@ -325,8 +348,17 @@ class Importer {
              const std::vector<HaproxyMember>& members, DraftGroup& group) {
     group.policy = "active_active";
     if (group.members.size() < 2) return;  // nothing to choose from
-    if (const int need = ways_->enough(one); need > 1) {
-      group.keys.emplace_back("need", std::to_string(need));
+    std::set<std::string> active;
+    for (const HaproxyMember& member : members) {
+      if (!member.server->options.backup) active.insert(member.name);
+    }
+    const auto asked = static_cast<std::size_t>(ways_->enough(one));
+    const std::size_t need = std::min(asked, active.size());
+    if (need > 1) group.keys.emplace_back("need", std::to_string(need));
+    if (asked > std::max<std::size_t>(1, need)) {
+      remarks_.add(one.name.place,
+                   "a rule asks for more servers than {} has: taken for all of them",
+                   one.name.text);
     }
     for (auto& key : pool.keys(members, group.members)) group.keys.push_back(std::move(key));
     if (pool.passes(*members.front().server) == Passes::replicas) {

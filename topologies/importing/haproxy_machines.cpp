@@ -47,6 +47,11 @@ HaproxyMachines::HaproxyMachines(const std::vector<HaproxySection>& sections,
   }
 }
 
+std::string HaproxyMachines::key_of(const HaproxyServer& server) const {
+  const std::string machine = machine_of(server.address);
+  return shared_.contains(machine) ? process_of(server.address) : machine;
+}
+
 std::string HaproxyMachines::component_of(const HaproxySection& one, const HaproxyServer& server) {
   const std::string machine = machine_of(server.address);
   const bool is_process = shared_.contains(machine);
@@ -55,7 +60,7 @@ std::string HaproxyMachines::component_of(const HaproxySection& one, const Hapro
                  "each client says the address of {} itself: taken for one machine",
                  server.name.text);
   }
-  const std::string key = is_process ? process_of(server.address) : machine;
+  const std::string key = key_of(server);
   if (const auto known = component_.find(key); known != component_.end()) return known->second;
   const std::string domain = is_process ? domain_of(machine) : "";
   std::string name = server.name.text;

@@ -20,6 +20,8 @@ class HaproxyMachines {
   const std::string& own() const { return own_; }
   /// The name of the component that a server is.
   std::string component_of(const HaproxySection& one, const HaproxyServer& server);
+  /// Equal for servers that are one component.
+  std::string key_of(const HaproxyServer& server) const;
 
  private:
   std::string domain_of(const std::string& host);

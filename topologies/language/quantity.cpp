@@ -54,7 +54,7 @@ std::string with_comma(std::string_view written, const std::string& plain) {
 
 std::string without_zeros(std::string_view number) {
   std::string out(number);
-  while (out.size() > 1 && out[0] == '0' && is_digit(out[1])) out.erase(0, 1);
+  while (has_leading_zero(out)) out.erase(out.find('0'), 1);
   return out;
 }
 

@@ -17,6 +17,9 @@
 namespace nines {
 namespace {
 
+/// Of a number that is too large for a double, 1: the hint then shows the unit alone.
+double value_of(const std::string& number) { return parse_number(number).value.value_or(1.0); }
+
 struct Spelling {
   std::string_view words;  ///< with a blank before and behind each
   std::string_view symbol;
@@ -106,7 +109,7 @@ std::string of_rate(const std::string& number, const std::string& unit) {
   for (const auto& [symbol, as, factor] :
        std::initializer_list<std::tuple<const char*, const char*, double>>{
            {"ms", "s", 1e3}, {"us", "s", 1e6}, {"week", "d", 1.0 / 7.0}, {"month", "y", 12.0}}) {
-    if (period == symbol) return fmt::format("{:.6g}/{}", std::stod(number) * factor, as);
+    if (period == symbol) return fmt::format("{:.6g}/{}", value_of(number) * factor, as);
   }
   return fmt::format("{}/{}", number, period);
 }
@@ -118,7 +121,7 @@ std::string of_size(const std::string& number, const std::string& unit) {
   for (std::size_t i = 0; i < kBinary.size(); ++i) {
     if (kBinary[i].words.find(" " + unit + " ") == std::string_view::npos || unit.empty()) continue;
     const double more = std::pow(1.024, static_cast<double>(i + 1));
-    return fmt::format("{:.4g}{}", std::stod(number) * more, kBinary[i].symbol);
+    return fmt::format("{:.4g}{}", value_of(number) * more, kBinary[i].symbol);
   }
   return {};
 }
@@ -175,7 +178,7 @@ std::string with_all_digits(const std::string& text) {
       end + 1 == text.size() || std::isalpha(static_cast<unsigned char>(text[end + 1])) == 0;
   if (factor == 0.0 || !alone) return text;
   return fmt::format("{}{:.15g}{}", text.substr(0, begin),
-                     std::stod(text.substr(begin, end - begin)) * factor, text.substr(end + 1));
+                     value_of(text.substr(begin, end - begin)) * factor, text.substr(end + 1));
 }
 
 /// 12 000, 12'000 and 12_000 are 12000.
@@ -254,7 +257,7 @@ std::string respelled(std::string_view given, Dimension dimension) {
   } else if (dimension == Dimension::fraction) {
     const std::string word = lower(unit);
     if (word == "percent" || word == "pct" || word == "per cent") meant = number + " %";
-    if (word == "‰") meant = fmt::format("{:.10g} %", std::stod(number) / 10.0);
+    if (word == "‰") meant = fmt::format("{:.10g} %", value_of(number) / 10.0);
   }
   if (meant.empty() && text != given) meant = text;
   // A text that is spelled rightly already has another fault, and parsing it would lead back here.
