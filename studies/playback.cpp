@@ -359,6 +359,10 @@ Playback::View Playback::view() const {
       m.backlog = level(member.feed.behind);
       if (member.feed.unsent == kNone<FluidId>) continue;
       const FluidRow& row = model.fluids[index(member.feed.unsent)];
+      if (row.window == kNone<LawId>) {  // periodic: the copy lacks the writes since its snapshot
+        m.backlog += level(member.feed.unsent);
+        continue;
+      }
       m.lag_s = model.law(row.window).mean();
       // In step it lacks only what the stream has under way.
       if (m.backlog <= 0) m.backlog = held_within(at_now, member.feed.unsent, row, m.lag_s);

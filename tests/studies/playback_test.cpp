@@ -274,6 +274,21 @@ TEST(Playback, ShowsWhatAStreamHasUnderWay) {
   EXPECT_LT(backlog(), 20.0 * 60.0 + 7.0);
 }
 
+TEST(Playback, ShowsWhatWasWrittenSinceTheLastSnapshot) {
+  const Topology topology = test::topology_of(R"(nines: 1
+components: {users: {kind: client}, "db-[1..2]": {kind: node, failures: {f: {mttf: 9y, mttr: 1h}}}}
+groups: {db: {policy: primary_replica, members: db-*, replication: {mode: periodic, every: 1h}}}
+services: {app: {from: users, through: db, workload: {writes: 2/s}}}
+)");
+  Playback playback(topology, 1, 0, kDay_s);
+  const auto backlog_at = [&](double t_s) {
+    playback.seek(t_s);
+    return playback.view().groups[0].members[1].backlog;
+  };
+  EXPECT_NEAR(backlog_at(600.0), 1200.0, 1e-6);
+  EXPECT_NEAR(backlog_at(3600.0 + 60.0), 120.0, 1e-6);
+}
+
 /// Something that can be repaired is, though another repair of the same part has to wait.
 TEST(Playback, MendsWhatItCanThoughSomethingElseWaits) {
   const Topology topology = test::topology_of(
