@@ -202,7 +202,7 @@ Opened go_on(const StudyOptions& options, const std::string& path, LoadedStudy l
   try {
     const Store there = Store::open(path, Store::Access::read);
     const StudyTexts texts = there.texts();
-    if (texts.text == loaded.texts.text && texts.topology_text == loaded.texts.topology_text) {
+    if (texts.text == loaded.texts.text && have_same_inputs(texts, loaded.texts)) {
       if (options.plain && !texts.plain) throw StoreError("it was begun without --plain");
       return open_again(again);
     }

@@ -42,18 +42,22 @@ std::string changes_of(const Study& study, std::size_t design) {
 bool simulate_alike(const LoadedStudy& a, const LoadedStudy& b) {
   const Experiment& one = a.study->experiment;
   const Experiment& other = b.study->experiment;
-  const auto files = [](const LoadedStudy& loaded) {
-    std::map<std::string, std::string> texts;
-    for (const auto& [name, content] : loaded.texts.files.contents) texts[name] = *content;
-    return texts;
-  };
-  return a.texts.topology_text == b.texts.topology_text &&
-         a.texts.catalogue_text == b.texts.catalogue_text && files(a) == files(b) &&
-         one.seed == other.seed && one.horizon_s == other.horizon_s &&
-         one.steady_state == other.steady_state && a.study->trim == b.study->trim;
+  return have_same_inputs(a.texts, b.texts) && one.seed == other.seed &&
+         one.horizon_s == other.horizon_s && one.steady_state == other.steady_state &&
+         a.study->trim == b.study->trim;
 }
 
 }  // namespace
+
+bool have_same_inputs(const StudyTexts& a, const StudyTexts& b) {
+  // A file that only one of them has belongs to designs that the other has not.
+  const auto is_same = [&](const auto& file) {
+    const auto other = b.files.contents.find(file.first);
+    return other == b.files.contents.end() || *other->second == *file.second;
+  };
+  return a.topology_text == b.topology_text && a.catalogue_text == b.catalogue_text &&
+         std::ranges::all_of(a.files.contents, is_same);
+}
 
 std::size_t grow(const Store& from, const LoadedStudy& was, const LoadedStudy& loaded,
                  const std::string& path) {
