@@ -427,6 +427,11 @@ Experiment experiment_for(const Topology& topology) {
   return experiment;
 }
 
+bool is_never_down(const System& system, std::size_t service) {
+  return !system.scripted && !system.planned &&
+         !CanGoDown(*system.model)(system.services[service].available);
+}
+
 WarmUp prepare(const System& system, const Experiment& experiment) {
   if (experiment.questions.until_first_outage && std::isinf(experiment.horizon_s)) {
     CanGoDown can_go_down(*system.model);

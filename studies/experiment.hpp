@@ -72,6 +72,9 @@ Experiment experiment_for(const Topology& topology);
 /// state.
 WarmUp prepare(const System& system, const Experiment& experiment);
 
+/// Whether no failure, and nothing that is planned, can take the service down.
+bool is_never_down(const System& system, std::size_t service);
+
 inline constexpr double kKnown = 0.1;  ///< half-width of an interval, as a share of the figure
 
 /// Simulates blocks of the runs of an experiment; what it gives is a RunsSummary. All three must

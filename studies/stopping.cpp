@@ -98,6 +98,8 @@ bool precise_enough(const System& system, const Experiment& experiment, const Ru
     return std::all_of(
                summary.services.begin(), summary.services.end(),
                [&](const ServiceSummary& service) {
+                 const auto s = static_cast<std::size_t>(&service - summary.services.data());
+                 if (service.runs_with_downtime == 0 && is_never_down(system, s)) return true;
                  return service.runs_with_outage >= kFewestRunsWithOutage &&
                         is_narrow(estimate_for_precision(system, experiment, summary, service));
                }) &&
@@ -165,8 +167,14 @@ bool has_enough_copies(const System& system, const Experiment& experiment, const
   const double spent_s = 1e-6 * static_cast<double>(outcome.copies->events);
   if (spent_s < kShortestCopies_s || (experiment.time_limit_s && !experiment.precision))
     return false;
-  const Estimates estimates = estimate(system, experiment, outcome, Detail::means);
-  const std::vector<ServiceEstimates>& services = estimates.services;
+  Estimates estimates = estimate(system, experiment, outcome, Detail::means);
+  std::vector<ServiceEstimates>& services = estimates.services;
+  for (std::size_t s = services.size(); experiment.precision && s-- > 0;) {
+    if (!services[s].none_seen || !is_never_down(system, s)) continue;
+    services.erase(services.begin() +
+                   static_cast<std::ptrdiff_t>(s));  // it is as precise as can be
+  }
+  if (services.empty()) return true;
   if (spent_s < kCopiesForLosses_s && !are_losses_known(system, *outcome.copies, estimates))
     return false;
   if (experiment.precision) {

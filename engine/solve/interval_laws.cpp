@@ -81,6 +81,7 @@ Vector law_of_entries(const MarkovChain& chain, const std::vector<std::uint8_t>&
     for (const auto& [state, probability] : chain.initial) law[at_start(state)] += probability;
     return law;
   }
+  check_work(rate * t_s);  // the weights of so many jumps would fill the memory
   const Poisson poisson(rate * t_s);
   const auto edges = static_cast<double>(chain.out.other.size() + chain.size());
   check_work(static_cast<double>(poisson.end()) * static_cast<double>(most + 1) * edges);
@@ -125,6 +126,7 @@ Vector law_of_time(const MarkovChain& chain, const std::vector<std::uint8_t>& ma
     }
     return law;
   }
+  check_work(rate * t_s);  // the weights of so many jumps would fill the memory
   const Poisson poisson(rate * t_s);
   const std::size_t jumps = poisson.end();
   const auto edges = static_cast<double>(chain.out.other.size() + chain.size());

@@ -42,6 +42,8 @@ std::optional<Transient> uniformise(const MarkovChain& chain, double t_s, double
                                     double most_jumps, const TransientOptions& options) {
   constexpr double kSettled = 1e-10;  // relative error that going on by a factor may make
   constexpr std::size_t kLook = 32;   // jumps between two looks
+  constexpr double kMostMean = 1e11;  // jumps: the weights of more take over 100 MB
+  if (rate * t_s > std::max(kMostMean, most_jumps)) return std::nullopt;
   const Rates in = chain.out.transposed();
   const Vector exits = chain.exits();
   const Poisson poisson(rate * t_s);

@@ -17,8 +17,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void write_to(const std::string& path, const std::string& text) {
-  std::FILE* file = std::fopen(path.c_str(), "wb");
+/// `path`: as messages call the file.
+void write_to(const std::string& name, const std::string& text, const std::string& path) {
+  std::FILE* file = std::fopen(name.c_str(), "wb");
   const bool whole =
       file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
   const int reason = errno;
@@ -51,17 +52,17 @@ void write_output(const std::string& path, const std::string& text) {
   }
   std::error_code error;
   const fs::file_status there = fs::status(path, error);
-  if (fs::exists(there) && !fs::is_regular_file(there)) return write_to(path, text);
+  if (fs::exists(there) && !fs::is_regular_file(there)) return write_to(path, text, path);
   // Beside the file itself, not beside a link to it.
   const fs::path at = fs::weakly_canonical(path);
   if (fs::exists(there) && ::access(at.c_str(), W_OK) != 0) {
     throw std::runtime_error(fmt::format("{}: cannot be written: {}", path, std::strerror(errno)));
   }
   if (fs::exists(there) && ::access(at.parent_path().c_str(), W_OK) != 0)
-    return write_to(path, text);
+    return write_to(path, text, path);
   const std::string unfinished = fmt::format("{}.{}", at.string(), ::getpid());
   try {
-    write_to(unfinished, text);
+    write_to(unfinished, text, path);
     if (fs::exists(there)) fs::permissions(unfinished, there.permissions());
     fs::rename(unfinished, at);
   } catch (const std::exception&) {

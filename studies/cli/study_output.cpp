@@ -102,8 +102,9 @@ constexpr const char* kTooNarrow = " !";
 std::vector<std::string> cells_of(const Estimates& estimates, const ServiceEstimates& s,
                                   const Columns& columns) {
   const Estimate& down = s.downtime_per_year_s;
-  std::vector<std::string> cells{s.none_seen ? "≥ " + fmt::format("{:.2f}", s.nines.low)
-                                             : fmt::format("{:.2f}", s.nines.value),
+  std::vector<std::string> cells{std::isinf(s.nines.low) ? "never down"
+                                 : s.none_seen ? "≥ " + fmt::format("{:.2f}", s.nines.low)
+                                               : fmt::format("{:.2f}", s.nines.value),
                                  duration(down.value),
                                  fmt::format("{} … {}{}", duration(down.low), duration(down.high),
                                              is_too_narrow(s) ? kTooNarrow : ""),
