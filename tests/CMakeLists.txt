@@ -37,6 +37,10 @@ add_test(NAME said COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/said.py $<TARGET_
 add_test(NAME alike COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/alike.py $<TARGET_FILE:nines>)
 set_tests_properties(figures said alike PROPERTIES LABELS reference TIMEOUT 600)
 set_tests_properties(figures alike PROPERTIES COST 90 PROCESSORS 2)
+if(NINES_GUI)  # some of its scripts drive the window
+  add_test(NAME varied COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/varied.py $<TARGET_FILE:nines>)
+  set_tests_properties(varied PROPERTIES LABELS reference TIMEOUT 900 COST 90 PROCESSORS 2)
+endif()
 # Chooses those topologies.
 add_executable(nines_choose figures/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_quick)

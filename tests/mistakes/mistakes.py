@@ -4,7 +4,7 @@
     tests/mistakes/mistakes.py [--from FILE] [PART OF A TITLE OR OF A FILE'S NAME…]
 
 The mistakes stand in mistakes.txt. All of them are built into one copy of the sources, build/mistakes, each
-behind a switch. Then every command that has recorded figures or a recorded text, and every test that takes
+behind a switch. Then every command that has recorded figures, a text or a digest, and every test that takes
 no longer than seconds, runs once without a mistake, which tells what comes past which. Those then look for
 each mistake: commands with their text first, as they show most, and of each kind the quickest first. What
 none of them notices, all commands together look for at the end. Exits with 1 if fewer than 95 % are noticed.
@@ -31,6 +31,7 @@ COPY = SOURCE / "build" / "mistakes"
 sys.path.append(str(SOURCE / "tests" / "figures"))
 import figures  # noqa: E402
 import said  # noqa: E402
+import varied  # noqa: E402
 
 FLOORS = ("engine", "models", "topologies", "studies", "gui")
 # Which tests of which programs look: those that take seconds.
@@ -42,7 +43,7 @@ SUITES = {
     "cli_tests": "*", "playback_tests": "*", "drawing_tests": "*", "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95
-LIMIT_S = 100.0  # how long the tests look for one mistake
+LIMIT_S = 200.0  # how long the tests look for one mistake
 WHOLE = "all of"  # a script of tests/figures, of which the parts may not show what the whole does
 
 Lines = list[tuple[str, str]]  # "-" goes, "+" comes, " " stays
@@ -69,6 +70,8 @@ class Look:
             name, command = self.name.split(" | ")
             file = pathlib.Path(self.folder, f"{name}.yaml")
             return figures.line((name, command.split()), figures.figures(program, command.split(), file)) == self.expected
+        if self.kind == "varied":
+            return varied.digest(varied.said_of(program, self.name)) == self.expected
         if self.kind == WHOLE:
             command = [COPY / "tests" / "figures" / self.name, program]
             return subprocess.run(command, stdout=subprocess.DEVNULL, check=False).returncode == 0
@@ -132,7 +135,7 @@ def build(mistakes: list[Mistake]) -> None:
     flags = f"-w -Wno-error -include {COPY}/tests/mistakes/made.hpp"
     for command in (["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_CXX_FLAGS_RELEASE=-O1", f"-DCMAKE_CXX_FLAGS={flags}",
                      "-DCMAKE_UNITY_BUILD_BATCH_SIZE=12", "-DNINES_BENCHMARKS=OFF", "-DNINES_PYTHON=OFF"],
-                    ["cmake", "--build", "build", "--target", "nines", *SUITES, "--", "-k", "0"]):
+                    ["cmake", "--build", "build", "--target", "nines", "nines-figures", "nines_driven", *SUITES, "--", "-k", "0"]):
         done = subprocess.run(command, cwd=COPY, capture_output=True, text=True, check=False)
         if done.returncode == 0:
             continue
@@ -147,6 +150,7 @@ def looks(folder: pathlib.Path) -> list[Look]:
     """All that can look, with the files that it needs below a folder."""
     files = figures.topologies(folder)
     found = [Look("figures", key, line, str(files[key.split(" | ")[0]].parent)) for key, line in figures.recorded().items()]
+    found += [Look("varied", case, digest) for case, digest in varied.recorded().items()]
     found += [Look(WHOLE, "said.py"), Look(WHOLE, "alike.py")]
     # One command at a time begins with what those before it have left.
     before = folder / "0"
