@@ -161,7 +161,8 @@ class OnCall {
   }
 
   bool could_tell_of_repair(const Told& watched, const CalledJob& job) {
-    const auto& [component, mode] = mode_.at(index(job.mode));
+    const CompiledComponent* component = mode_.at(index(job.mode)).first;
+    const auto* mode = mode_.at(index(job.mode)).second;
     if (mode->takes_down()) return true;
     const auto c = static_cast<std::size_t>(
         std::find_if(system_.components.begin(), system_.components.end(),

@@ -229,9 +229,7 @@ bool Checker::names(const Node& node, const Parameter& p, Setting& setting) {
   bool ok = true;
   if (node.kind == Node::Kind::scalar) {
     names.push_back({node.text, node.place});
-  } else if (p.single || node.kind != Node::Kind::sequence) {
-    return refuse(node, p, {});
-  } else if (node.items.empty()) {
+  } else if (p.single || node.kind != Node::Kind::sequence || node.items.empty()) {
     return refuse(node, p, {});
   }
   for (const Node& item : node.items) {
