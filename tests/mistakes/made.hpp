@@ -1,5 +1,5 @@
-// Which of the mistakes is made in this process: NINES_MISTAKE has its number. With NINES_REACHED,
-// a file, all that the process comes past are noted there.
+// Which of the mistakes are made in this process: NINES_MISTAKES has their numbers, with a blank
+// between two. With NINES_REACHED, a file, those that the process comes past are noted there.
 #pragma once
 
 #include <fcntl.h>
@@ -12,16 +12,19 @@
 
 namespace mistakes {
 
+inline constexpr std::size_t kMost = 4096;
+
 inline const char* const reached_name =
     std::getenv("NINES_REACHED");  // NOLINT(concurrency-mt-unsafe)
-inline const int chosen = [] {
-  const char* number = std::getenv("NINES_MISTAKE");  // NOLINT(concurrency-mt-unsafe)
-  if (number == nullptr || *number == '\0') return -1;
-  return std::atoi(number);  // NOLINT(cert-err34-c): mistakes.py writes it
+inline const std::array<bool, kMost> chosen = [] {
+  std::array<bool, kMost> all{};
+  char* rest = std::getenv("NINES_MISTAKES");  // NOLINT(concurrency-mt-unsafe)
+  while (rest != nullptr && *rest != '\0') all.at(std::strtoul(rest, &rest, 10)) = true;
+  return all;
 }();
 
 inline void note(int number) {
-  static std::array<std::atomic<bool>, 4096> noted;
+  static std::array<std::atomic<bool>, kMost> noted;
   if (noted.at(static_cast<std::size_t>(number)).exchange(true)) return;
   std::array<char, 16> line{};
   const int size = std::snprintf(line.data(), line.size(), "%d\n", number);
@@ -32,8 +35,9 @@ inline void note(int number) {
 }
 
 inline bool made(int number) {
+  if (!chosen[static_cast<std::size_t>(number)]) return false;
   if (reached_name != nullptr) note(number);
-  return number == chosen;
+  return true;
 }
 
 }  // namespace mistakes

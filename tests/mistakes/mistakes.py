@@ -1,18 +1,18 @@
 #!/usr/bin/env python3
-"""Puts small mistakes into the code, one at a time, and tells which of them the tests notice.
+"""Puts small mistakes into the code, and tells which of them the tests notice.
 
     tests/mistakes/mistakes.py [--from FILE] [PART OF A TITLE OR OF A FILE'S NAME…]
 
 The mistakes stand in mistakes.txt. All of them are built into one copy of the sources, build/mistakes, each
-behind a switch. Then every command that has recorded figures, a text or a digest, and every test that takes
-no longer than seconds, runs once without a mistake, which tells what comes past which. Those then look for
-each mistake, the kinds in turn and of each kind the quickest first: for some seconds, and when all mistakes
-have had those, for minutes. What none of them notices, all commands together look for at the end. What has
-noticed a mistake looks first the next time. Exits with 1 if fewer than 95 % are noticed.
+behind a switch. Every command that has recorded figures, a text or a digest, and every test that takes no
+longer than seconds, then looks at all mistakes at once. Where it fails, they are halved until one is left:
+that is noticed if the test fails with it alone, and passes without. What has noticed a mistake looks first
+the next time. Exits with 1 if fewer than 95 % are noticed.
 """
 import argparse
 import collections
 import concurrent.futures
+import contextlib
 import json
 import multiprocessing
 import os
@@ -24,6 +24,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from typing import NamedTuple
 
@@ -46,7 +47,7 @@ SUITES = {
     "cli_tests": "*", "playback_tests": "*", "drawing_tests": "*", "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95
-LIMITS_S = (4.0, 30.0, 200.0)  # how long the tests look for one mistake, round by round
+LONGEST_S = 60.0  # for a test of which it is not known how long it takes
 NOTICED = COPY / "noticed.json"  # by title: what noticed it the last time
 WHOLE = "all of"  # a script of tests/figures, of which the parts may not show what the whole does
 
@@ -64,9 +65,8 @@ class Look:
 
     def __init__(self, kind: str, name: str, expected: str = "", folder: str = "") -> None:
         self.kind, self.name, self.expected, self.folder = kind, name, expected, folder
-        self.works = True
-        self.took_s = 0.0
-        self.reached: set[int] = set()
+        self.works: bool | None = None  # without a mistake
+        self.limit_s = LONGEST_S * (4 if kind == WHOLE else 1)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.name}"
@@ -119,16 +119,19 @@ def made(title: str, lines: Lines, texts: dict[str, list[str]]) -> Mistake:
     return Mistake(title, name, "\n".join([*texts[name][:at], *new, *texts[name][at + len(there):]]))
 
 
-def copy_with(mistakes: list[Mistake], names: list[str]) -> None:
-    """Copies the sources; what has not changed keeps its time, and is not built again."""
+def copy_with(mistakes: list[Mistake], names: list[str]) -> list[set[int]]:
+    """Copies the sources; what has not changed keeps its time, and is not built again. Gives the mistakes of
+    each function."""
+    functions: list[set[int]] = []
     for path in (path for top in {name.split("/")[0] for name in names} for path in (COPY / top).rglob("*")):
         if path.is_file() and str(path.relative_to(COPY)) not in names:
             path.unlink()  # what is no longer there would be built, too
     for name in names:
         text = (SOURCE / name).read_bytes()
         if wrong := [(number, one.text) for number, one in enumerate(mistakes) if one.file == name]:
-            with_switches, without_way = switched(text.decode(), wrong)
-            for number in without_way:
+            with_switches, by_function = switched(text.decode(), wrong)
+            functions += by_function
+            for number in sorted({number for number, _ in wrong}.difference(*by_function)):
                 print(f"left out, as it is outside of functions: {mistakes[number].title} ({name})")
             text = with_switches.encode()
         to = COPY / name
@@ -136,6 +139,7 @@ def copy_with(mistakes: list[Mistake], names: list[str]) -> None:
             to.parent.mkdir(parents=True, exist_ok=True)
             to.write_bytes(text)
             to.chmod((SOURCE / name).stat().st_mode)
+    return functions
 
 
 def build(mistakes: list[Mistake]) -> None:
@@ -182,78 +186,101 @@ def looks(folder: pathlib.Path) -> list[Look]:
     return found
 
 
-def too_long(_signal: int, _frame: object) -> None:
-    raise TimeoutError
-
-
-def begin_worker() -> None:
-    """A mistake may go on for ever, or take all of the memory."""
-    signal.signal(signal.SIGALRM, too_long)
+def look_in(folder: str, look: Look, numbers: set[int]) -> None:
+    """In a process of its own: a mistake may go on for ever, or take all of the memory."""
+    os.setsid()
     resource.setrlimit(resource.RLIMIT_AS, (8 << 30, 8 << 30))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    tempfile.tempdir = folder
+    os.environ.update(NINES_MISTAKES=" ".join(map(str, numbers)), NINES_REACHED=f"{folder}/reached",
+                      QT_QPA_PLATFORM="offscreen")
+    with contextlib.suppress(ValueError):  # no JSON
+        if look.finds_all_right():
+            os._exit(0)
+    os._exit(1)
 
 
-def first_look(look: Look) -> Look:
-    """Without a mistake: what comes past which of them?"""
-    with tempfile.TemporaryDirectory() as folder:
+def looked(look: Look, numbers: set[int]) -> tuple[bool, set[int]]:
+    """Whether all is right with some mistakes, and which of them were made on the way."""
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        process = multiprocessing.get_context("fork").Process(target=look_in, args=(folder, look, numbers))
+        process.start()
+        process.join(look.limit_s)
+        if process.is_alive():
+            os.killpg(process.pid, signal.SIGKILL)
+        process.join()
         reached = pathlib.Path(folder, "reached")
-        os.environ["NINES_REACHED"] = str(reached)
+        return process.exitcode == 0, set(map(int, reached.read_text().split())) if reached.exists() else set()
+
+
+def works(look: Look) -> bool:
+    if look.works is None:
         began = time.monotonic()
-        look.works = look.finds_all_right()
-        look.took_s = time.monotonic() - began
-        look.reached = {int(line) for line in reached.read_text().split()} if reached.exists() else set()
-        del os.environ["NINES_REACHED"]
-    return look
+        look.works = looked(look, set())[0]
+        look.limit_s = 5 * (time.monotonic() - began) + 5
+        if not look.works:
+            print(f"left out, as it fails without a mistake: {look}", flush=True)
+    return look.works
 
 
-def in_turn(those: list[Look], first: set[str]) -> list[Look]:
-    """The order in which to look: the kind that has taken least time so far is next. A grammar is a kind."""
-    spent_s: dict[str, float] = collections.defaultdict(float)
-    due_s = {}
-    for look in sorted(those, key=lambda look: look.took_s):
-        kind = look.name.split("/")[0] if look.kind == "varied" else look.kind
-        spent_s[kind] += look.took_s
-        due_s[look] = spent_s[kind]
-    return sorted(those, key=lambda look: (str(look) not in first, look.kind == WHOLE, due_s[look]))
+def suspect(look: Look, numbers: set[int]) -> int:
+    """One of some mistakes with which, all together, a look fails."""
+    while len(numbers) > 1:
+        half = set(sorted(numbers)[:len(numbers) // 2])
+        right, reached = looked(look, half)
+        numbers = numbers - half if right else reached or half
+    return min(numbers)
 
 
-def noticed_by(number: int, those: list[Look], limit_s: float) -> tuple[str, int]:
-    """What notices a mistake first, and how many have looked. Empty: nothing does."""
-    os.environ["NINES_MISTAKE"] = str(number)
-    began = time.monotonic()
-    for looked, look in enumerate(those):
-        is_last_round = limit_s == LIMITS_S[-1]
-        if time.monotonic() - began > limit_s and not is_last_round:
-            return "", looked
-        if time.monotonic() - began > limit_s and look.kind != WHOLE:
-            continue
-        signal.alarm(int(10 * look.took_s) + 10)
-        try:
-            right = look.finds_all_right()
-        except (TimeoutError, ValueError):  # no JSON
-            right = False
-        signal.alarm(0)
-        if not right:
-            return str(look), looked
-    return "", len(those)
+def in_turn(those: list[Look]) -> list[Look]:
+    """The order in which to look: all kinds come on at the same pace."""
+    by_kind = collections.defaultdict(list)
+    for look in those:
+        by_kind[look.name.split("/")[0] if look.kind == "varied" else look.kind].append(look)
+    due = {look: at / len(kind) for kind in by_kind.values() for at, look in enumerate(kind)}
+    return sorted(those, key=lambda look: (look.kind == WHOLE, due[look]))
 
 
-def not_noticed(chosen: dict[int, Mistake], working: list[Look], pool: concurrent.futures.Executor) -> list[Mistake]:
-    noticed: dict[str, str] = json.loads(NOTICED.read_text()) if NOTICED.exists() else {}
-    left = {number: in_turn([look for look in working if number in look.reached], {noticed.get(one.title, "")})
-            for number, one in chosen.items()}
-    for limit_s in LIMITS_S:
-        looking = {pool.submit(noticed_by, number, those, limit_s): number for number, those in left.items()}
-        for done in concurrent.futures.as_completed(looking):
-            number, (by, looked) = looking[done], done.result()
-            left[number] = left[number][looked:]
-            if by:
-                del left[number]
-                noticed[chosen[number].title] = by
-                NOTICED.write_text(json.dumps(noticed))
-                print(f"{by:60.60}  {chosen[number].title} ({chosen[number].file})", flush=True)
-        print(f"{len(chosen) - len(left)} of {len(chosen)} noticed within {limit_s:.0f} s", flush=True)
-    return [chosen[number] for number in left]
+class Search:
+    """Finds what notices each of some mistakes."""
+
+    def __init__(self, chosen: dict[int, Mistake], functions: list[set[int]]) -> None:
+        self.left = dict(chosen)
+        self.beside = {number: function for function in functions for number in function}
+        self.noticed: dict[str, str] = json.loads(NOTICED.read_text()) if NOTICED.exists() else {}
+        self.lock = threading.Lock()
+
+    def alone(self, look: Look, number: int) -> None:
+        if not works(look) or looked(look, {number})[0]:
+            return
+        with self.lock:
+            if one := self.left.pop(number, None):
+                self.noticed[one.title] = str(look)
+                NOTICED.write_text(json.dumps(self.noticed))
+                print(f"{look!s:60.60}  {one.title} ({one.file})", flush=True)
+
+    def together(self, look: Look, numbers: set[int]) -> set[int]:
+        """Gives those that the look has still to see: a function makes one mistake at a time."""
+        while numbers := {number for number in numbers if number in self.left}:
+            right, reached = looked(look, numbers)
+            if right:
+                return numbers & set().union(*(self.beside[number] for number in reached)) - reached
+            if not works(look) or not reached:
+                break
+            number = suspect(look, reached)
+            self.alone(look, number)
+            numbers.remove(number)
+        return set()
+
+    def run(self, those: list[Look], pool: concurrent.futures.Executor) -> None:
+        by_name = {str(look): look for look in those}
+        before = {number: look for number, one in self.left.items() if (look := by_name.get(self.noticed.get(one.title, "")))}
+        list(pool.map(self.alone, before.values(), before))
+        to_see = dict.fromkeys(in_turn(those), set(self.left))
+        while to_see and self.left:
+            print(f"{len(self.left)} mistakes are left, {len(to_see)} tests look", flush=True)
+            rest = zip(to_see, pool.map(self.together, to_see, to_see.values()))
+            to_see = {look: numbers for look, numbers in rest if numbers}
 
 
 def main() -> int:
@@ -267,21 +294,18 @@ def main() -> int:
     texts = {name: (SOURCE / name).read_text(encoding="utf-8").split("\n")
              for name in names if name.endswith((".cpp", ".hpp")) and name.split("/")[0] in FLOORS}
     mistakes = [made(title, lines, texts) for title, lines in written(asked.file)]
-    copy_with(mistakes, names)
+    functions = copy_with(mistakes, names)
     build(mistakes)
-    os.environ["QT_QPA_PLATFORM"] = "offscreen"
-    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ProcessPoolExecutor(
-            os.cpu_count(), multiprocessing.get_context("fork"), begin_worker) as pool:
-        all_looks = list(pool.map(first_look, looks(pathlib.Path(folder)), chunksize=8))
-        for look in all_looks:
-            if not look.works:
-                print(f"left out, as it fails without a mistake: {look}", flush=True)
-        chosen = {number: one for number, one in enumerate(mistakes)
-                  if any(part in one.title or part in one.file for part in asked.parts)}
-        missed = not_noticed(chosen, [look for look in all_looks if look.works], pool)
-    for one in missed:
+    chosen = {number: one for number, one in enumerate(mistakes)
+              if any(part in one.title or part in one.file for part in asked.parts)}
+    search = Search(chosen, functions)
+    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        search.run(looks(pathlib.Path(folder)), pool)
+    for one in search.left.values():
         print(f"{'NOT NOTICED':60}  {one.title} ({one.file})")
-    return int(len(chosen) - len(missed) < ENOUGH * len(chosen))
+    noticed = len(chosen) - len(search.left)
+    print(f"{noticed} of {len(chosen)} noticed")
+    return int(noticed < ENOUGH * len(chosen))
 
 
 if __name__ == "__main__":

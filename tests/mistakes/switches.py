@@ -44,22 +44,20 @@ def bodies(text: str) -> list[Body]:
     return sorted(found)
 
 
-def switched(text: str, wrong: Iterable[tuple[int, str]]) -> tuple[str, list[int]]:
-    """A file that can make each of some mistakes, given as whole files; and those for which there is no way."""
+def switched(text: str, wrong: Iterable[tuple[int, str]]) -> tuple[str, list[set[int]]]:
+    """A file that can make each of some mistakes, given as whole files; and the mistakes of each function."""
     there = bodies(text)
     starts = [start for start, _ in there]
-    variants: dict[Body, list[str]] = {}
-    left = []
+    variants: dict[Body, dict[int, str]] = {}
     for number, other in wrong:
         same = next((i for i, (a, b) in enumerate(zip(text, other)) if a != b), min(len(text), len(other)))
         most = min(len(text), len(other)) - same
         same_end = next((i for i in range(most) if text[-1 - i] != other[-1 - i]), most)
         body = there[max(0, bisect.bisect_left(starts, same) - 1)] if there else (0, 0)
         if not body[0] < same or len(text) - same_end > body[1]:
-            left.append(number)
             continue
         new = other[body[0]:body[1] + 1 + len(other) - len(text)]
-        variants.setdefault(body, []).append(f"if (::mistakes::made({number})) {new} else ")
+        variants.setdefault(body, {})[number] = f"if (::mistakes::made({number})) {new} else "
     for start, end in sorted(variants, reverse=True):
-        text = f"{text[:start]}{{ {''.join(variants[start, end])}{text[start:end + 1]} }}{text[end + 1:]}"
-    return text, left
+        text = f"{text[:start]}{{ {''.join(variants[start, end].values())}{text[start:end + 1]} }}{text[end + 1:]}"
+    return text, [set(numbers) for numbers in variants.values()]
