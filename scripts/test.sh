@@ -33,7 +33,8 @@ suite() {
   local directory=$1 log
   shift
   log=$(mktemp)
-  if ctest --test-dir "$directory" -j2 "$@" >"$log" 2>&1; then :; else tail -c 20000 "$log"; fi
+  # One more than there are cores: some tests wait for servers, or for the clock.
+  if ctest --test-dir "$directory" -j"$(($(nproc) + 1))" "$@" >"$log" 2>&1; then :; else tail -c 20000 "$log"; fi
   grep -E 'tests passed|\(.* tests?\)$' "$log" || true
   # A test that was skipped, or not found, has shown nothing; but Slurm's daemons may not run here.
   if grep -qE 'slurm.*Skipped' "$log"; then echo "not shown here: studies under Slurm"; fi

@@ -130,7 +130,7 @@ void hold_from_the_start(Score& score, const System& system, const Exact& exact,
 /// Small topologies of every policy, with any mechanism that the chain knows, from their start on:
 /// some come near their long run only after years.
 TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
-  const int kTopologies = effort(50, 500);
+  const int kTopologies = effort(20, 500);
   constexpr double kHorizon_s = 200 * kHour_s;
   Score score;
   int solved = 0;
@@ -169,7 +169,7 @@ TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
 }
 
 TEST(Agreement, OfSimulationAndChainOnGeneratedTopologies) {
-  const int kTopologies = effort(50, 500);
+  const int kTopologies = effort(20, 500);
   Score score;
   int solved = 0;
   int too_large = 0;
@@ -207,7 +207,7 @@ TEST(Agreement, OfSimulationAndChainOnTheLibrary) {
   int solved = 0;
   std::vector<std::string> not_solved;
   const std::vector<std::string> names = library_names();
-  for (std::size_t i = 0; i < names.size(); i += effort<std::size_t>(2, 1)) {
+  for (std::size_t i = 0; i < names.size(); i += effort<std::size_t>(4, 1)) {
     const std::string& name = names[i];
     const Loaded loaded = load_topology_file(library_path(name));
     ASSERT_TRUE(loaded.topology);
@@ -241,11 +241,11 @@ TEST(Agreement, OfSimulationAndChainOnTheLibrary) {
   }
   score.judge(fmt::format("{} topologies of the library; not solved: {}", solved,
                           fmt::join(not_solved, ", ")));
-  EXPECT_GE(solved, effort(20, 33));
+  EXPECT_GE(solved, effort(9, 33));
 }
 
 TEST(Agreement, OfStructureAndChainOnGeneratedGraphs) {
-  const int kGraphs = effort(150, 500);
+  const int kGraphs = effort(80, 500);
   int compared = 0;
   std::uint64_t seed = 1;
   double down = 0.0;

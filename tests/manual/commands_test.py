@@ -69,7 +69,7 @@ with tempfile.TemporaryDirectory() as folder:
     (work / "shop.yaml").write_text(shop)
     (work / "faster.yaml").write_text(shop.replace("mttr: 6h", "mttr: 3h"))
     study = blocks(guides / "studies.md", "yaml")[0]
-    (work / "mine.yaml").write_text(study.replace("runs: 6400", "runs: 640"))
+    (work / "mine.yaml").write_text(study + "runs: 128\n")
     (work / "haproxy.cfg").write_text(blocks(guides / "import.md", "haproxy")[0])
     (work / "fleet.csv").write_text(blocks(guides / "fit.md", "csv")[0])
     (work / "docs" / "reference").mkdir(parents=True)

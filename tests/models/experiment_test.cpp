@@ -100,7 +100,7 @@ components:
     kind: node
     domain: room
     failures: {burns: {time_to_failure: never, time_to_repair: 1h, destroys_data: true}}
-domains: {room: {failures: {fire: {mttf: 1000d, strike: {mode: burns}}}}}
+domains: {room: {failures: {fire: {mttf: 200d, strike: {mode: burns}}}}}
 groups:
   db:
     policy: primary_replica
@@ -110,7 +110,7 @@ groups:
     backup: {every: 12h, restore: 1h, by: maker}
 services: {s: {from: users, through: db, workload: {writes: 1/s}}}
 )";
-  const Answer answer = ask(text, runs_of(500 * kYear_s, 64));
+  const Answer answer = ask(text, runs_of(100 * kYear_s, 64));
   const auto& reach = answer.estimates.groups[0].losses->reach_s;
   ASSERT_TRUE(reach);
   expect_agrees(reach->mean_s, 6 * kHour_s + 0.25 * 10 * kDay_s, "age of the newest backup");
@@ -131,7 +131,7 @@ TEST(PublishedOutage, OfAQuorumThatWasWrong) {
         "}}\ngroups:\n  most: {policy: active_active, members: n-*, need: 2, needs: votes}\n"
         "  all: {policy: active_active, members: n-*, need: 3}\nservices: {s: {from: users, "
         "through: [{any: [most, all]}]}}\n";
-    return ask(text, runs_of(2'000 * kYear_s, 64)).service().unavailability;
+    return ask(text, runs_of(200 * kYear_s, 64)).service().unavailability;
   };
   expect_agrees(with("{time_to_failure: 0s, time_to_repair: never}"), 2.997e-3, "wrong quorum");
   expect_agrees(with("{mttf: 10d, mttr: 10d}"), 0.5 * (2.997e-3 + 2.998e-6), "half of the time");

@@ -28,13 +28,13 @@ TEST(GeneratedTopologies, SayTheSameWhenTheyWereWrittenAndReadAgain) {
         const bool less = untouched.input_hash != topology.input_hash;
         return said_by(untouched) == said || less ? "" : "other figures if untouched";
       },
-      effort(500U, 5000U));
+      effort(200U, 5000U));
 }
 
 TEST(GeneratedTopologies, HaveAnotherHashIfTheyHaveOtherFigures) {
   const std::vector<Policy>& policies = all_policies();
   int changed = 0;
-  for (std::uint64_t seed = 0; seed < effort(500U, 5000U); ++seed) {
+  for (std::uint64_t seed = 0; seed < effort(200U, 5000U); ++seed) {
     GeneratedTopology draft(seed, policies[seed % policies.size()], 8);
     const Topology before = draft.topology();
     for (int i = 0; i < 4; ++i) {

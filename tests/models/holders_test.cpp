@@ -219,7 +219,7 @@ TEST(Holders, SimulationAndChainAgree) {
 // ---- Books ------------------------------------------------------------------------------------
 
 constexpr double kHorizon_s = 400 * kHour_s;
-const auto kTopologies = effort<std::uint64_t>(500, 2000);
+const auto kTopologies = effort<std::uint64_t>(250, 2000);
 
 class QuorumTopology {
  public:

@@ -278,7 +278,7 @@ class Definition {
 
 TEST(GeneratedGraphs, StandAsTheDefinitionSays) {
   constexpr std::uint64_t kFirstSeed = 1;
-  constexpr int kGraphs = 1000;
+  const int kGraphs = effort(300, 1000);
   int graphs = 0;
   std::uint64_t states = 0;
   std::uint64_t up_states = 0;

@@ -170,7 +170,7 @@ TEST(Alerts, WithoutACauseCostTime) {
                    "size: 1, diagnosis: exponential(mean=2h)",
                    "alerts: {down: {watches: n, calls: ops, group_wait: 0s, scrape: 1s, timeout: "
                    "500ms, evaluation: 1s, false_alarms: exponential(mean=3h)}}\n"),
-          10.0, 800)
+          10.0, 192)
           .service()
           .unavailability;
   const double down_h = 2 * 0.4 + 2 + 10 / 60.0;

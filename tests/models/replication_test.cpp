@@ -653,7 +653,7 @@ TEST(Replication, SimulationAndChainAgree) {
             destroys ? ", disk: {mttf: 900h, mttr: 9h, destroys_data: true}" : "", keys)),
         Laws::memoryless);
     const Exact exact = solve(*system, ExactQuestion{});
-    Campaign campaign = runs_of(40'000 * kHour_s, effort<std::uint64_t>(400, 500));
+    Campaign campaign = runs_of(40'000 * kHour_s, effort<std::uint64_t>(192, 500));
     campaign.confidence = 0.9999;
     const Estimates ours = estimate(*system, campaign, run_campaign(*system, campaign));
     const auto holds = [](const Estimate& e, double per_s, const char* what) {

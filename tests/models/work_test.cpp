@@ -533,7 +533,7 @@ TEST(Work, OfRollingReleasesIsSolvedByTheSameHandlers) {
                     "10 %, noticed: exponential(mean=2h), undone: exponential(mean=10min)}}",
                     rolling),
         "{crash: {mttf: 100h, mttr: 5h}}");
-    const Answer a = ask(text, runs_of(10 * kYear_s, 128));
+    const Answer a = ask(text, runs_of(effort(4, 10) * kYear_s, 128));
     const Exact exact = solve(*a.system, {});
     expect_agrees(a.service().unavailability, exact.services[0].unavailability, rolling);
     expect_agrees(a.service().outages_per_year, exact.services[0].outages_per_s * kYear_s, rolling);

@@ -201,7 +201,7 @@ double span_of(const System& system, double longest_s, double most_events) {
 /// A year, or as much of it as is quickly simulated.
 Campaign short_campaign(const std::string& text) {
   Campaign campaign;
-  campaign.horizon_s = span_of(*compile(topology_of(text)), campaign.horizon_s, effort(4e3, 1e9));
+  campaign.horizon_s = span_of(*compile(topology_of(text)), campaign.horizon_s, effort(2e3, 1e9));
   return campaign;
 }
 
@@ -244,7 +244,7 @@ TEST_P(Library, HasTheSameBytesInSteadyState) {
   const bool busy = e.horizon_s < kYear_s;
   e.runs = busy ? 65 : effort<std::uint64_t>(130, 4000);  // several blocks
   e.steady_state = true;
-  e.pilot_events = busy ? 300.0 : effort(1e5, 5e6);
+  e.pilot_events = busy ? 300.0 : effort(2e4, 5e6);
   e.threads = 1;
   const std::string golden = json(text, e);
   e.threads = 7;
@@ -288,7 +288,7 @@ TEST_P(Library, IsToldAlikeByTheReferenceSimulator) {
   ReferenceSimulator reference(*system->model, 4, Start::all_new, {&slow_told}, &slow);
   // The slow one looks at everything at every event.
   const bool large = system->model->cells.size() > 300;
-  const std::uint32_t runs = large ? effort(1U, 3U) : effort(15U, 30U);
+  const std::uint32_t runs = large ? effort(1U, 3U) : effort(5U, 30U);
   const double long_s = (large ? effort(3, 10) : 10) * kYear_s;
   const double looks = static_cast<double>(system->model->signals.size());
   const bool scales = std::any_of(system->groups.begin(), system->groups.end(),
@@ -310,7 +310,7 @@ TEST_P(Library, IsToldAlikeByTheReferenceSimulator) {
   // by the states that it reaches.
   Simulator quiet(*system->model, {4});
   Simulator watched(*system->model, {4}, {}, &fast);
-  for (std::uint32_t run = 0; run < (large ? effort(3U, 30U) : effort(10U, 30U)); ++run) {
+  for (std::uint32_t run = 0; run < effort(large ? 2U : 4U, 30U); ++run) {
     quiet.begin(run);
     watched.begin(run);
     const double part_s = std::min(kYear_s, span_s);

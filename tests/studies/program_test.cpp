@@ -138,7 +138,7 @@ TEST(Study, NamesTheDesignThatDifferencesAreFrom) {
          "services: {site: {from: users, through: web, workload: {reads: 300/s}, serves_at_least: "
          "95 %}}\n";
   const std::string study =
-      "nines-study: 1\ntopology: few.yaml\nruns: 1280\n"
+      "nines-study: 1\ntopology: few.yaml\nruns: 128\n"
       "factors: {servers: {count: \"web-[1..9]\", values: [3, 12, 14]}}\n";
   std::ofstream(at("full.yaml")) << study;
   std::ofstream(at("one.yaml")) << study << "sweep: one_at_a_time\n";

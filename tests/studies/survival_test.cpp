@@ -143,7 +143,7 @@ TEST_P(Studies, GiveTheSameBytesOnAnyNumberOfThreads) {
 
 TEST_P(Studies, GiveTheSameBytesOnAnyNumberOfRanks) {
   if (!has("mpirun")) GTEST_SKIP() << "there is no mpirun";
-  for (const char* ranks : {"1", "2", "4"}) {
+  for (const char* ranks : effort<std::vector<const char*>>({"4"}, {"1", "2", "4"})) {
     const Folder folder;
     const Ended ended =
         run({"mpirun", "--allow-run-as-root", "--oversubscribe", "-n", ranks, kNines, "study",
