@@ -5,15 +5,15 @@
     <name>Charts</name>
     <message>
         <source>Pictures (*.png *.svg *.pdf)</source>
-        <translation>그림 (*.png *.svg *.pdf)</translation>
+        <translation>이미지 (*.png *.svg *.pdf)</translation>
     </message>
     <message>
         <source>pictures are written as .png, .svg or .pdf</source>
-        <translation>그림은 .png, .svg, .pdf로 저장합니다</translation>
+        <translation>이미지는 .png, .svg, .pdf로 저장합니다</translation>
     </message>
     <message>
         <source>cannot be written</source>
-        <translation>쓸 수 없습니다</translation>
+        <translation>저장할 수 없습니다</translation>
     </message>
     <message>
         <source>Downtime a year</source>
@@ -33,23 +33,23 @@
     </message>
     <message>
         <source>Lost writes a year</source>
-        <translation>연간 유실된 쓰기</translation>
+        <translation>연간 쓰기 유실</translation>
     </message>
     <message>
         <source>Lost writes a run</source>
-        <translation>실행당 유실된 쓰기</translation>
+        <translation>실행당 쓰기 유실</translation>
     </message>
     <message>
         <source>Failed requests a year</source>
-        <translation>연간 실패한 요청</translation>
+        <translation>연간 요청 실패</translation>
     </message>
     <message>
         <source>Failed requests a run</source>
-        <translation>실행당 실패한 요청</translation>
+        <translation>실행당 요청 실패</translation>
     </message>
     <message>
         <source>Availability, as the runs come in</source>
-        <translation>실행이 쌓이면서 수렴하는 가용성</translation>
+        <translation>실행 횟수에 따른 가용성</translation>
     </message>
     <message>
         <source>runs</source>
@@ -81,11 +81,11 @@
     </message>
     <message>
         <source>Downtime of a year</source>
-        <translation>한 해의 중단 시간</translation>
+        <translation>연간 중단 시간의 분포</translation>
     </message>
     <message>
         <source>Downtime of a run</source>
-        <translation>한 실행의 중단 시간</translation>
+        <translation>실행당 중단 시간의 분포</translation>
     </message>
     <message>
         <source>share of runs</source>
@@ -101,11 +101,11 @@
     </message>
     <message>
         <source>%1 of runs have none; one in 20 has more than %2</source>
-        <translation>실행의 %1는 중단이 없고, 20번에 한 번은 중단이 %2보다 깁니다</translation>
+        <translation>실행의 %1는 중단 없음, 20번 중 1번은 중단 %2 초과</translation>
     </message>
     <message>
         <source>How long outages last</source>
-        <translation>장애가 얼마나 오래 가는가</translation>
+        <translation>장애 지속 시간</translation>
     </message>
     <message>
         <source>length of an outage</source>
@@ -113,7 +113,7 @@
     </message>
     <message>
         <source>outages that last longer</source>
-        <translation>더 오래 가는 장애</translation>
+        <translation>이보다 긴 장애의 비율</translation>
     </message>
     <message>
         <source>No outage was seen.</source>
@@ -121,11 +121,11 @@
     </message>
     <message>
         <source>%1 outages a year; half longer than %2, one in 20 than %3</source>
-        <translation>연간 장애 %1회, 절반은 %2보다, 20번에 한 번은 %3보다 깁니다</translation>
+        <translation>연간 장애 %1회, 절반은 %2 초과, 20번 중 1번은 %3 초과</translation>
     </message>
     <message>
         <source>%1 outages a run; half longer than %2, one in 20 than %3</source>
-        <translation>실행당 장애 %1회, 절반은 %2보다, 20번에 한 번은 %3보다 깁니다</translation>
+        <translation>실행당 장애 %1회, 절반은 %2 초과, 20번 중 1번은 %3 초과</translation>
     </message>
     <message>
         <source>recovery objective</source>
@@ -137,7 +137,7 @@
     </message>
     <message>
         <source>share of downtime</source>
-        <translation>중단 시간의 비율</translation>
+        <translation>중단 시간에서 차지하는 비율</translation>
     </message>
     <message>
         <source>by the fault that began each outage; the line adds them up</source>
@@ -161,7 +161,7 @@
     </message>
     <message>
         <source>losses that are larger</source>
-        <translation>더 큰 유실</translation>
+        <translation>이보다 큰 유실의 비율</translation>
     </message>
     <message>
         <source>%1 writes a year</source>
@@ -173,7 +173,7 @@
     </message>
     <message>
         <source>Nothing here acknowledges writes that are counted.</source>
-        <translation>여기에는 셀 수 있는 쓰기를 승인하는 것이 없습니다.</translation>
+        <translation>쓰기를 승인하는 구성 요소가 없습니다.</translation>
     </message>
     <message>
         <source>No acknowledged write was lost.</source>
@@ -181,7 +181,7 @@
     </message>
     <message>
         <source>it never comes</source>
-        <translation>결코 오지 않음</translation>
+        <translation>발생하지 않음</translation>
     </message>
     <message>
         <source>at once</source>
@@ -189,7 +189,7 @@
     </message>
     <message>
         <source>mean %1, half within %2, 95 % within %3</source>
-        <translation>평균 %1, 절반은 %2 이내, 95 %는 %3 이내</translation>
+        <translation>평균 %1, 절반은 %2 이내, 95%는 %3 이내</translation>
     </message>
     <message>
         <source>density</source>
@@ -201,15 +201,15 @@
     </message>
     <message>
         <source>difference from %1</source>
-        <translation>%1과의 차이</translation>
+        <translation>%1 대비 차이</translation>
     </message>
     <message>
         <source>The designs have no such measure in common.</source>
-        <translation>설계들에 공통된 값이 아닙니다.</translation>
+        <translation>설계들에 공통된 측정값이 아닙니다.</translation>
     </message>
     <message>
         <source>left of zero is less than in %1; the bars are intervals</source>
-        <translation>0의 왼쪽은 %1보다 적다는 뜻, 막대는 신뢰 구간</translation>
+        <translation>0보다 왼쪽이면 %1보다 적음. 막대는 신뢰 구간</translation>
     </message>
     <message>
         <source>Downtime a year of %1</source>
@@ -229,11 +229,11 @@
     </message>
     <message>
         <source>Cost against downtime</source>
-        <translation>비용과 다운타임</translation>
+        <translation>비용과 중단 시간</translation>
     </message>
     <message>
         <source>the line is the Pareto front: no other design is both cheaper and more available, according to the runs</source>
-        <translation>선은 파레토 경계: 시뮬레이션이 말하는 한, 더 싸면서 가용성도 더 높은 설계는 없습니다</translation>
+        <translation>선은 파레토 경계: 시뮬레이션 결과로는 더 싸면서 가용성도 더 높은 설계가 없습니다</translation>
     </message>
     <message>
         <source>%1 a year</source>
@@ -245,35 +245,35 @@
     </message>
     <message>
         <source>What each factor does to the downtime</source>
-        <translation>각 요인이 다운타임에 미치는 영향</translation>
+        <translation>각 요인이 중단 시간에 미치는 영향</translation>
     </message>
     <message>
         <source>one at a time, from the design as it is</source>
-        <translation>지금 설계에서 한 번에 하나씩</translation>
+        <translation>현재 설계에서 요인을 하나씩 변경</translation>
     </message>
     <message>
         <source>downtime a year, more or less</source>
-        <translation>연간 다운타임의 증감</translation>
+        <translation>연간 중단 시간의 증감</translation>
     </message>
     <message>
         <source>downtime a run, more or less</source>
-        <translation>실행당 다운타임의 증감</translation>
+        <translation>실행당 중단 시간의 증감</translation>
     </message>
     <message>
         <source>Where the downtime comes from</source>
-        <translation>중단 시간의 원인 종류</translation>
+        <translation>원인 종류별 중단 시간</translation>
     </message>
     <message>
         <source>by what began each outage; the line adds them up</source>
-        <translation>각 장애를 시작한 원인의 종류별. 선은 합계</translation>
+        <translation>각 장애를 일으킨 원인의 종류별 비율, 선은 누적</translation>
     </message>
     <message>
         <source>How far people are while it is down</source>
-        <translation>멈춰 있는 동안 사람이 하고 있는 일</translation>
+        <translation>중단 중 대응 단계</translation>
     </message>
     <message>
         <source>from the failure to the end of the repair; the line adds them up</source>
-        <translation>고장부터 수리가 끝날 때까지. 선은 합계</translation>
+        <translation>고장부터 수리가 끝날 때까지, 선은 누적</translation>
     </message>
 </context>
 <context>
@@ -325,7 +325,7 @@
     <name>Story</name>
     <message>
         <source>{} has restarted</source>
-        <translation>{}이(가) 다시 시작되었습니다</translation>
+        <translation>{}이(가) 재시작되었습니다</translation>
     </message>
     <message>
         <source>{} acknowledged writes of {} are lost</source>
@@ -337,23 +337,23 @@
     </message>
     <message>
         <source>service {} is down</source>
-        <translation>서비스 {} 중단</translation>
+        <translation>{} 서비스 중단</translation>
     </message>
     <message>
         <source>service {} is available again, after {}</source>
-        <translation>서비스 {}이(가) {} 만에 다시 사용 가능합니다</translation>
+        <translation>{} 서비스가 {} 만에 복구되었습니다</translation>
     </message>
     <message>
         <source>{}: one is active again</source>
-        <translation>{}: 다시 하나만 활성입니다</translation>
+        <translation>{}: 다시 구성원 하나만 활성입니다</translation>
     </message>
     <message>
         <source>{}: two are active, split brain</source>
-        <translation>{}: 둘이 활성, 스플릿 브레인</translation>
+        <translation>{}: 구성원 2개가 활성, 스플릿 브레인</translation>
     </message>
     <message>
         <source>{} fails: {}, made to fail</source>
-        <translation>{} 고장: {}, 다른 고장이 일으킴</translation>
+        <translation>{} 고장: {}, 다른 고장의 여파</translation>
     </message>
     <message>
         <source>{} fails: {}</source>
@@ -361,7 +361,7 @@
     </message>
     <message>
         <source>{} is repaired ({}) and restarts</source>
-        <translation>{}이(가) 수리되어({}) 다시 시작합니다</translation>
+        <translation>{}이(가) 수리되어({}) 재시작합니다</translation>
     </message>
     <message>
         <source>{} is repaired ({})</source>
@@ -377,11 +377,11 @@
     </message>
     <message>
         <source>{} leads {}, {} after {} failed</source>
-        <translation>{1}이(가) {4} 고장 {3} 만에 {2}의 리더가 됩니다</translation>
+        <translation>{4} 고장 {3} 뒤 {1}이(가) {2}의 리더가 됩니다</translation>
     </message>
     <message>
         <source>{} is active in {}, {} after {} failed</source>
-        <translation>{1}이(가) {4} 고장 {3} 만에 {2}에서 활성이 됩니다</translation>
+        <translation>{4} 고장 {3} 뒤 {1}이(가) {2}에서 활성이 됩니다</translation>
     </message>
     <message>
         <source>{} no longer leads {}</source>
@@ -389,23 +389,23 @@
     </message>
     <message>
         <source>{} gives up its role in {}</source>
-        <translation>{}이(가) {}에서 역할을 내놓습니다</translation>
+        <translation>{}이(가) {}의 역할에서 물러납니다</translation>
     </message>
     <message>
         <source>{} is switched off by {}</source>
-        <translation>{1}을(를) {2}이(가) 끕니다</translation>
+        <translation>{2}이(가) {1}의 전원을 끕니다</translation>
     </message>
     <message>
         <source>{} misses {}, {} after it failed</source>
-        <translation>{1}이(가) 고장 {3} 만에 {2}의 부재를 알아챕니다</translation>
+        <translation>{1}이(가) {2}의 고장을 {3} 만에 감지합니다</translation>
     </message>
     <message>
         <source>{} takes {} in again</source>
-        <translation>{}이(가) {}을(를) 다시 받아들입니다</translation>
+        <translation>{}이(가) {}을(를) 다시 투입합니다</translation>
     </message>
     <message>
         <source>{} takes {} in again, after {}</source>
-        <translation>{}이(가) {}을(를) {} 만에 다시 받아들입니다</translation>
+        <translation>{}이(가) {}을(를) {} 만에 다시 투입합니다</translation>
     </message>
     <message>
         <source>{} takes {} out for planned work</source>
@@ -417,11 +417,11 @@
     </message>
     <message>
         <source>{} takes {} out, though it is up</source>
-        <translation>{}이(가) 멀쩡한 {}을(를) 제외합니다</translation>
+        <translation>{}이(가) 정상인 {}을(를) 제외합니다</translation>
     </message>
     <message>
         <source>{} takes {} out, {} after it failed</source>
-        <translation>{1}이(가) 고장 {3} 만에 {2}을(를) 제외합니다</translation>
+        <translation>{1}이(가) {2}을(를) 고장 {3} 만에 제외합니다</translation>
     </message>
     <message>
         <source>by hand</source>
@@ -441,7 +441,7 @@
     </message>
     <message>
         <source>restarting</source>
-        <translation>다시 시작 중</translation>
+        <translation>재시작 중</translation>
     </message>
     <message>
         <source>masked</source>
@@ -477,11 +477,11 @@
     </message>
     <message>
         <source>resync</source>
-        <translation>재동기</translation>
+        <translation>재동기화</translation>
     </message>
     <message>
         <source>newest copy</source>
-        <translation>가장 새로운 복사본을 기다림</translation>
+        <translation>최신 복제본을 기다림</translation>
     </message>
     <message>
         <source>full</source>
@@ -493,7 +493,7 @@
     </message>
     <message>
         <source>failback</source>
-        <translation>원래대로</translation>
+        <translation>페일백</translation>
     </message>
     <message>
         <source>detection</source>
@@ -544,11 +544,11 @@
     </message>
     <message>
         <source>d%1 %2:%3:%4</source>
-        <translation>%1일 %2:%3:%4</translation>
+        <translation>%1일차 %2:%3:%4</translation>
     </message>
     <message>
         <source>day %1  %2:%3:%4</source>
-        <translation>%1일째  %2:%3:%4</translation>
+        <translation>%1일차  %2:%3:%4</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -560,7 +560,7 @@
     <name>nines::gui::CanvasScene</name>
     <message>
         <source>no write gets through: nothing joins the two</source>
-        <translation>쓰기가 전달되지 않음: 둘을 잇는 길이 없습니다</translation>
+        <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
     </message>
 </context>
 <context>
@@ -605,19 +605,19 @@
     </message>
     <message>
         <source>Group %1</source>
-        <translation>그룹 %1</translation>
+        <translation>%1 그룹 만들기</translation>
     </message>
     <message>
         <source>Select what is to be in the domain first.</source>
-        <translation>먼저 도메인에 넣을 것을 선택하세요.</translation>
+        <translation>먼저 도메인에 넣을 구성 요소를 선택하세요.</translation>
     </message>
     <message>
         <source>Put into domain %1</source>
-        <translation>도메인 %1에 넣기</translation>
+        <translation>%1 도메인에 넣기</translation>
     </message>
     <message>
         <source>Select two or more components to link: all are linked to the first device.</source>
-        <translation>연결할 구성 요소를 둘 이상 선택하세요. 모두 첫 네트워크 장치에 연결됩니다.</translation>
+        <translation>연결할 구성 요소를 둘 이상 선택하세요. 모두 첫 네트워크 장비에 연결됩니다.</translation>
     </message>
     <message>
         <source>Link</source>
@@ -629,7 +629,7 @@
     </message>
     <message>
         <source>Add service %1</source>
-        <translation>서비스 %1 추가</translation>
+        <translation>%1 서비스 추가</translation>
     </message>
     <message>
         <source>Add stream</source>
@@ -637,7 +637,7 @@
     </message>
     <message>
         <source>Link %1 to %2</source>
-        <translation>%1과(와) %2 연결</translation>
+        <translation>%1, %2 연결</translation>
     </message>
     <message>
         <source>Move</source>
@@ -653,15 +653,15 @@
     </message>
     <message>
         <source>Next: who serves them? Drag a part here</source>
-        <translation>다음: 누가 서비스합니까? 부품을 끌어다 놓기</translation>
+        <translation>다음: 서버를 끌어다 놓기</translation>
     </message>
     <message>
         <source>Nothing here can fail. Add the usual failures</source>
-        <translation>고장 날 수 있는 것이 없습니다. 흔한 고장 추가</translation>
+        <translation>고장 날 수 있는 구성 요소가 없습니다. 기본 고장 모드 추가</translation>
     </message>
     <message>
         <source>Add the usual failures</source>
-        <translation>흔한 고장 추가</translation>
+        <translation>기본 고장 모드 추가</translation>
     </message>
     <message>
         <source>Next step</source>
@@ -669,15 +669,15 @@
     </message>
     <message>
         <source>Next: who asks? Add users</source>
-        <translation>다음: 누가 요청합니까? 사용자 추가</translation>
+        <translation>다음: 클라이언트 추가</translation>
     </message>
     <message>
         <source>Next: who serves? Group the servers</source>
-        <translation>다음: 누가 서비스합니까? 서버를 그룹으로</translation>
+        <translation>다음: 서버를 그룹으로 묶기</translation>
     </message>
     <message>
         <source>Next: say who uses it. Add a service</source>
-        <translation>다음: 누가 사용합니까? 서비스 추가</translation>
+        <translation>다음: 서비스 추가</translation>
     </message>
     <message>
         <source>Name</source>
@@ -692,7 +692,7 @@
     </message>
     <message>
         <source>Copy picture</source>
-        <translation>그림 복사</translation>
+        <translation>이미지 복사</translation>
     </message>
     <message>
         <source>Copy data</source>
@@ -719,7 +719,7 @@
     <name>nines::gui::ComparePage</name>
     <message>
         <source>Add the open one</source>
-        <translation>열린 것 추가</translation>
+        <translation>열린 설계 추가</translation>
     </message>
     <message>
         <source>Add a file…</source>
@@ -731,7 +731,7 @@
     </message>
     <message>
         <source>Remove</source>
-        <translation>빼기</translation>
+        <translation>제거</translation>
     </message>
     <message>
         <source>as needed</source>
@@ -755,7 +755,7 @@
     </message>
     <message>
         <source>Designs; the first is compared with the others</source>
-        <translation>설계 목록. 첫째를 나머지와 비교합니다</translation>
+        <translation>설계 목록. 첫 설계가 비교 기준입니다</translation>
     </message>
     <message>
         <source>Differences</source>
@@ -775,7 +775,7 @@
     </message>
     <message>
         <source>first</source>
-        <translation>첫째</translation>
+        <translation>기준</translation>
     </message>
     <message>
         <source>this</source>
@@ -811,7 +811,7 @@
     </message>
     <message>
         <source>Something is wrong with the topology: see the problems.</source>
-        <translation>토폴로지에 잘못이 있습니다. 문제 목록을 보세요.</translation>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>%1 has problems: open it to see them.</source>
@@ -819,19 +819,19 @@
     </message>
     <message>
         <source>Two designs or more are compared.</source>
-        <translation>둘 이상의 설계를 비교합니다.</translation>
+        <translation>비교할 설계를 둘 이상 추가하세요.</translation>
     </message>
     <message>
         <source>%1 % done</source>
-        <translation>%1 % 완료</translation>
+        <translation>%1% 완료</translation>
     </message>
     <message>
         <source>All designs had the same luck: whatever is called alike failed at the same times.</source>
-        <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 것은 같은 때에 고장 났습니다.</translation>
+        <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 구성 요소는 같은 시각에 고장 났습니다.</translation>
     </message>
     <message>
         <source>Two designs or more, side by side</source>
-        <translation>둘 이상의 설계를 나란히</translation>
+        <translation>여러 설계를 나란히 비교</translation>
     </message>
     <message>
         <source>no difference</source>
@@ -839,7 +839,7 @@
     </message>
     <message>
         <source>too few runs differ to tell</source>
-        <translation>다른 실행이 너무 적어 알 수 없음</translation>
+        <translation>차이가 난 실행이 너무 적어 판단할 수 없음</translation>
     </message>
     <message>
         <source>may be chance</source>
@@ -847,15 +847,15 @@
     </message>
     <message>
         <source>significantly less</source>
-        <translation>확실히 적음</translation>
+        <translation>유의하게 적음</translation>
     </message>
     <message>
         <source>significantly more</source>
-        <translation>확실히 많음</translation>
+        <translation>유의하게 많음</translation>
     </message>
     <message>
         <source>; common random numbers stand for %1 times the runs</source>
-        <translation>, 같은 난수를 써서 실행 %1배의 값어치</translation>
+        <translation>, 공통 난수로 실행 %1배의 정밀도</translation>
     </message>
     <message>
         <source>nines</source>
@@ -867,15 +867,15 @@
     </message>
     <message>
         <source>The others are compared with this one.</source>
-        <translation>나머지를 이것과 비교합니다.</translation>
+        <translation>나머지 설계를 이 설계와 비교합니다.</translation>
     </message>
     <message>
         <source>Double-click to give it another name.</source>
-        <translation>두 번 누르면 이름을 바꿉니다.</translation>
+        <translation>두 번 클릭하면 이름을 바꿀 수 있습니다.</translation>
     </message>
     <message>
         <source>%1 has no service called %2, so nothing of the two can be compared: give their services the same name.</source>
-        <translation>%1에 %2 서비스가 없어 둘을 비교할 수 없습니다. 서비스에 같은 이름을 주세요.</translation>
+        <translation>%1에 %2 서비스가 없어 두 설계를 비교할 수 없습니다. 서비스 이름을 같게 맞추세요.</translation>
     </message>
     <message>
         <source>%1 has no service called %2.</source>
@@ -883,7 +883,7 @@
     </message>
     <message>
         <source>%1 has prices in %2, %3 in %4: write all in one currency.</source>
-        <translation>%1의 가격은 %2, %3의 가격은 %4입니다. 한 통화로 쓰세요.</translation>
+        <translation>%1의 가격은 %2, %3의 가격은 %4입니다. 통화를 하나로 맞추세요.</translation>
     </message>
 </context>
 <context>
@@ -901,7 +901,7 @@
     <name>nines::gui::LessonPanel</name>
     <message>
         <source>End lesson</source>
-        <translation>수업 끝내기</translation>
+        <translation>실습 끝내기</translation>
     </message>
     <message>
         <source>Next</source>
@@ -913,7 +913,7 @@
     </message>
     <message>
         <source>Lesson</source>
-        <translation>수업</translation>
+        <translation>실습</translation>
     </message>
     <message>
         <source>step %1 of %2</source>
@@ -937,7 +937,7 @@
     </message>
     <message>
         <source>Compare the two</source>
-        <translation>둘을 비교하기</translation>
+        <translation>두 설계 비교하기</translation>
     </message>
     <message>
         <source>Finish</source>
@@ -960,7 +960,7 @@
     <name>nines::gui::LessonsPage</name>
     <message>
         <source>Guided lessons: predict, run, explain</source>
-        <translation>안내 수업: 예측하고, 실행하고, 설명하기</translation>
+        <translation>단계별 실습: 예측하고, 실행하고, 설명하기</translation>
     </message>
     <message>
         <source>Gallery of the library</source>
@@ -968,11 +968,11 @@
     </message>
     <message>
         <source>Lessons</source>
-        <translation>수업</translation>
+        <translation>실습</translation>
     </message>
     <message>
         <source>What it teaches</source>
-        <translation>무엇을 가르치는가</translation>
+        <translation>학습 내용</translation>
     </message>
     <message>
         <source>Open</source>
@@ -984,7 +984,7 @@
     </message>
     <message>
         <source>&lt;p&gt;Choose a topology to read what it teaches; Enter opens it.&lt;/p&gt;</source>
-        <translation>&lt;p&gt;토폴로지를 고르면 무엇을 가르치는지 읽을 수 있고, Enter로 엽니다.&lt;/p&gt;</translation>
+        <translation>&lt;p&gt;토폴로지를 선택하면 학습 내용이 나옵니다. Enter를 누르면 열립니다.&lt;/p&gt;</translation>
     </message>
 </context>
 <context>
@@ -995,7 +995,7 @@
     </message>
     <message>
         <source>%1 has been changed by another program since it was opened. Saving replaces that.</source>
-        <translation>%1을(를) 연 뒤에 다른 프로그램이 바꾸었습니다. 저장하면 그 내용을 덮어씁니다.</translation>
+        <translation>%1 파일을 연 뒤에 다른 프로그램이 바꾸었습니다. 저장하면 그 내용을 덮어씁니다.</translation>
     </message>
     <message>
         <source>Unsaved changes</source>
@@ -1027,7 +1027,7 @@
     </message>
     <message>
         <source>Lessons</source>
-        <translation>수업</translation>
+        <translation>실습</translation>
     </message>
     <message>
         <source>Properties</source>
@@ -1059,7 +1059,7 @@
     </message>
     <message>
         <source>what to write</source>
-        <translation>이렇게 쓰세요</translation>
+        <translation>수정 방법</translation>
     </message>
     <message>
         <source>Problems</source>
@@ -1083,7 +1083,7 @@
     </message>
     <message>
         <source>Outline: everything there is, as a table</source>
-        <translation>개요: 모든 것을 표로</translation>
+        <translation>개요: 전체 구성을 보여 주는 표</translation>
     </message>
     <message>
         <source>Canvas; the outline has the same as a table</source>
@@ -1091,7 +1091,7 @@
     </message>
     <message>
         <source>Parts: drag them onto the canvas, or press Enter</source>
-        <translation>부품: 캔버스로 끌거나 Enter를 누르세요</translation>
+        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
     </message>
     <message>
         <source>&amp;New</source>
@@ -1127,11 +1127,11 @@
     </message>
     <message>
         <source>Save the &amp;drawing…</source>
-        <translation>그림 저장(&amp;D)…</translation>
+        <translation>구성도 저장(&amp;D)…</translation>
     </message>
     <message>
         <source>Save the drawing</source>
-        <translation>그림 저장</translation>
+        <translation>구성도 저장</translation>
     </message>
     <message>
         <source>Save all &amp;charts and their data…</source>
@@ -1155,7 +1155,7 @@
     </message>
     <message>
         <source>&amp;Print the drawing…</source>
-        <translation>그림 인쇄(&amp;P)…</translation>
+        <translation>구성도 인쇄(&amp;P)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -1207,7 +1207,7 @@
     </message>
     <message>
         <source>Draw &amp;links</source>
-        <translation>연결선 그리기(&amp;L)</translation>
+        <translation>링크 그리기(&amp;L)</translation>
     </message>
     <message>
         <source>Draw replication &amp;streams</source>
@@ -1215,11 +1215,11 @@
     </message>
     <message>
         <source>Lin&amp;k what is selected</source>
-        <translation>선택한 것 연결(&amp;K)</translation>
+        <translation>선택 항목 연결(&amp;K)</translation>
     </message>
     <message>
         <source>&amp;Group what is selected</source>
-        <translation>선택한 것을 그룹으로(&amp;G)</translation>
+        <translation>선택 항목을 그룹으로 묶기(&amp;G)</translation>
     </message>
     <message>
         <source>Put into a &amp;domain</source>
@@ -1287,7 +1287,7 @@
     </message>
     <message>
         <source>&amp;Lessons</source>
-        <translation>수업(&amp;L)</translation>
+        <translation>실습(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Problems</source>
@@ -1327,7 +1327,7 @@
     </message>
     <message>
         <source>Solve &amp;exactly</source>
-        <translation>정확히 풀기(&amp;E)</translation>
+        <translation>정확한 값 계산(&amp;E)</translation>
     </message>
     <message>
         <source>Find single points of &amp;failure</source>
@@ -1343,11 +1343,11 @@
     </message>
     <message>
         <source>On to the &amp;next event</source>
-        <translation>다음 사건으로(&amp;N)</translation>
+        <translation>다음 이벤트로(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Back by one event</source>
-        <translation>한 사건 뒤로(&amp;B)</translation>
+        <translation>이전 이벤트로(&amp;B)</translation>
     </message>
     <message>
         <source>Add to the &amp;comparison</source>
@@ -1415,7 +1415,7 @@
     </message>
     <message>
         <source>The program ended without saving %1, of %2. Take it back?</source>
-        <translation>프로그램이 %1을(를) 저장하지 않고 끝났습니다(%2). 되살릴까요?</translation>
+        <translation>프로그램이 저장하지 않고 종료되었습니다: %1(%2). 복구할까요?</translation>
     </message>
     <message>
         <source>Problems (%1)</source>
@@ -1443,7 +1443,7 @@
     </message>
     <message>
         <source>Rename %1 to %2</source>
-        <translation>%1을(를) %2(으)로 이름 바꾸기</translation>
+        <translation>이름 바꾸기: %1 → %2</translation>
     </message>
     <message>
         <source>About nines</source>
@@ -1451,15 +1451,15 @@
     </message>
     <message>
         <source>How many nines will it have? A simulator of high-availability topologies.</source>
-        <translation>나인은 몇 개나 될까요? 고가용성 토폴로지 시뮬레이터.</translation>
+        <translation>가용성은 몇 나인일까요? 고가용성 토폴로지 시뮬레이터입니다.</translation>
     </message>
     <message>
         <source>The front end is under the GPL 3, as Qt Charts is.</source>
-        <translation>이 프런트엔드는 Qt Charts와 같이 GPL 3를 따릅니다.</translation>
+        <translation>이 프런트엔드는 Qt Charts와 같이 GPL 3 라이선스를 따릅니다.</translation>
     </message>
     <message>
         <source>Something is wrong with the topology: see the problems.</source>
-        <translation>토폴로지에 잘못이 있습니다. 문제 목록을 보세요.</translation>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>%1: the text as it is written does not allow it. Change it there.</source>
@@ -1467,7 +1467,7 @@
     </message>
     <message>
         <source>Ready-made, with the usual failures</source>
-        <translation>흔한 고장 모드를 갖춘 완성품</translation>
+        <translation>기본 고장 모드가 있는 템플릿</translation>
     </message>
     <message>
         <source>web servers</source>
@@ -1483,7 +1483,7 @@
     </message>
     <message>
         <source>Kubernetes deployment</source>
-        <translation>쿠버네티스 디플로이먼트</translation>
+        <translation>Kubernetes Deployment</translation>
     </message>
     <message>
         <source>&amp;Presentation</source>
@@ -1495,11 +1495,11 @@
     </message>
     <message>
         <source>Lesson</source>
-        <translation>수업</translation>
+        <translation>실습</translation>
     </message>
     <message>
         <source>%1 cannot be taught yet.</source>
-        <translation>%1: 아직 수업에 쓸 수 없습니다.</translation>
+        <translation>%1: 아직 실습에 쓸 수 없습니다.</translation>
     </message>
     <message>
         <source>S&amp;tart page</source>
@@ -1531,7 +1531,7 @@
     </message>
     <message>
         <source>%1 is drawn. Look at this:</source>
-        <translation>%1: 그렸습니다. 확인할 점:</translation>
+        <translation>%1: 구성도를 그렸습니다. 확인할 점:</translation>
     </message>
     <message>
         <source>%1 cannot be imported.</source>
@@ -1570,7 +1570,7 @@
     </message>
     <message>
         <source>skip quiet times</source>
-        <translation>조용한 시간 건너뛰기</translation>
+        <translation>이벤트 없는 구간 건너뛰기</translation>
     </message>
     <message>
         <source>Play or pause</source>
@@ -1578,19 +1578,19 @@
     </message>
     <message>
         <source>Back by one event (,)</source>
-        <translation>한 사건 뒤로 (,)</translation>
+        <translation>이전 이벤트로 (,)</translation>
     </message>
     <message>
         <source>Back by one event</source>
-        <translation>한 사건 뒤로</translation>
+        <translation>이전 이벤트로</translation>
     </message>
     <message>
         <source>On to the next event (.)</source>
-        <translation>다음 사건으로 (.)</translation>
+        <translation>다음 이벤트로 (.)</translation>
     </message>
     <message>
         <source>On to the next event</source>
-        <translation>다음 사건으로</translation>
+        <translation>다음 이벤트로</translation>
     </message>
     <message>
         <source>Speed</source>
@@ -1598,31 +1598,31 @@
     </message>
     <message>
         <source>Timeline</source>
-        <translation>시간표</translation>
+        <translation>타임라인</translation>
     </message>
     <message>
         <source>What happened</source>
-        <translation>일어난 일</translation>
+        <translation>이벤트 기록</translation>
     </message>
     <message>
         <source>%1 a second</source>
-        <translation>초당 %1</translation>
+        <translation>1초에 %1</translation>
     </message>
     <message>
         <source>Something is wrong with the topology: see the problems.</source>
-        <translation>토폴로지에 잘못이 있습니다. 문제 목록을 보세요.</translation>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>%1 cannot be made to fail.</source>
-        <translation>%1은(는) 고장 낼 수 없습니다.</translation>
+        <translation>%1: 고장 낼 수 없습니다.</translation>
     </message>
     <message>
         <source>%1 waits for a crew, or has not failed.</source>
-        <translation>%1은(는) 수리 인력을 기다리거나, 고장 나지 않았습니다.</translation>
+        <translation>%1: 수리 인력을 기다리는 중이거나 고장 나지 않았습니다.</translation>
     </message>
     <message>
         <source>There is no link to cut.</source>
-        <translation>끊을 연결이 없습니다.</translation>
+        <translation>끊을 링크가 없습니다.</translation>
     </message>
     <message>
         <source>Cut it, until it is repaired by hand</source>
@@ -1642,11 +1642,11 @@
     </message>
     <message>
         <source>Cut off: all links that leave it</source>
-        <translation>고립: 밖으로 나가는 모든 연결 끊기</translation>
+        <translation>고립: 밖으로 나가는 모든 링크 끊기</translation>
     </message>
     <message>
         <source>Partition from %1</source>
-        <translation>%1과(와) 분단</translation>
+        <translation>%1와(과) 네트워크 분할</translation>
     </message>
     <message>
         <source>Looking for an outage…</source>
@@ -1654,7 +1654,7 @@
     </message>
     <message>
         <source>A hundred thousand years have no outage.</source>
-        <translation>십만 년 동안 장애가 없습니다.</translation>
+        <translation>10만 년 동안 장애가 없습니다.</translation>
     </message>
     <message>
         <source>Run %1: a service goes down after %2.</source>
@@ -1678,11 +1678,11 @@
     </message>
     <message>
         <source>lag %1</source>
-        <translation>지연 %1</translation>
+        <translation>복제 지연 %1</translation>
     </message>
     <message>
         <source>in step</source>
-        <translation>동기됨</translation>
+        <translation>동기화됨</translation>
     </message>
     <message>
         <source>%1/s</source>
@@ -1690,7 +1690,7 @@
     </message>
     <message>
         <source>available</source>
-        <translation>사용 가능</translation>
+        <translation>정상</translation>
     </message>
     <message>
         <source>down</source>
@@ -1714,7 +1714,7 @@
     </message>
     <message>
         <source>Watch one run: a click on a part fails it, repairs it, cuts it.</source>
-        <translation>실행 하나를 지켜봅니다. 부품을 누르면 고장 내고, 수리하고, 끊을 수 있습니다.</translation>
+        <translation>실행 1회를 지켜봅니다. 구성 요소를 클릭하면 고장 내거나 수리하거나 연결을 끊을 수 있습니다.</translation>
     </message>
     <message>
         <source>no answer</source>
@@ -1722,7 +1722,7 @@
     </message>
     <message>
         <source>nothing comes</source>
-        <translation>오는 것 없음</translation>
+        <translation>복제 중단</translation>
     </message>
     <message>
         <source>%1, %2 left</source>
@@ -1733,7 +1733,7 @@
     <name>nines::gui::PropertySheet</name>
     <message>
         <source>Take out</source>
-        <translation>빼기</translation>
+        <translation>제거</translation>
     </message>
     <message>
         <source>Key</source>
@@ -1749,11 +1749,11 @@
     </message>
     <message>
         <source>What the key means</source>
-        <translation>키의 뜻</translation>
+        <translation>키 설명</translation>
     </message>
     <message>
         <source>needed</source>
-        <translation>필요함</translation>
+        <translation>필수</translation>
     </message>
     <message>
         <source>+ add %1</source>
@@ -1770,12 +1770,12 @@
     <message numerus="yes">
         <source>written as %1, for %n alike</source>
         <translation>
-            <numerusform>%1(으)로 쓰여 있음, 같은 것 %n개</numerusform>
+            <numerusform>파일에는 %1, 같은 구성 요소 %n개</numerusform>
         </translation>
     </message>
     <message>
         <source>Take out %1</source>
-        <translation>%1 빼기</translation>
+        <translation>%1 제거</translation>
     </message>
     <message>
         <source>Set %1</source>
@@ -1791,7 +1791,7 @@
     </message>
     <message>
         <source>Select a row to read what it means.</source>
-        <translation>줄을 고르면 뜻을 읽을 수 있습니다.</translation>
+        <translation>행을 선택하면 설명이 나옵니다.</translation>
     </message>
     <message>
         <source>by default %1: %2</source>
@@ -1799,7 +1799,7 @@
     </message>
     <message>
         <source>There is a %1 already.</source>
-        <translation>%1이(가) 이미 있습니다.</translation>
+        <translation>%1 항목이 이미 있습니다.</translation>
     </message>
     <message>
         <source>several values</source>
@@ -1807,18 +1807,18 @@
     </message>
     <message>
         <source>what is written here is written to all of them</source>
-        <translation>여기에 쓰면 모두에 쓰입니다</translation>
+        <translation>여기에 입력하면 선택한 모두에 적용됩니다</translation>
     </message>
 </context>
 <context>
     <name>nines::gui::ResultsPage</name>
     <message>
         <source>no downtime is possible: what it needs does not fail</source>
-        <translation>중단될 수 없습니다. 필요한 것이 고장 나지 않습니다</translation>
+        <translation>중단되지 않습니다. 의존하는 구성 요소에 고장 모드가 없습니다</translation>
     </message>
     <message>
         <source>seldom seen: %1, once in %2, about %3 of the downtime</source>
-        <translation>거의 나타나지 않음: %1, %2에 한 번, 중단 시간의 약 %3</translation>
+        <translation>거의 나타나지 않음: %1, %2에 1회, 중단 시간의 약 %3</translation>
     </message>
     <message>
         <source>&amp;Runs</source>
@@ -1850,11 +1850,11 @@
     </message>
     <message>
         <source>Solve &amp;exactly</source>
-        <translation>정확히 풀기(&amp;E)</translation>
+        <translation>정확한 값 계산(&amp;E)</translation>
     </message>
     <message>
         <source>Overview</source>
-        <translation>한눈에</translation>
+        <translation>요약</translation>
     </message>
     <message>
         <source>All figures</source>
@@ -1910,19 +1910,19 @@
     </message>
     <message>
         <source>The Markov chain of the same model is solved…</source>
-        <translation>같은 모델의 마르코프 연쇄를 푸는 중…</translation>
+        <translation>같은 모델의 마르코프 연쇄를 계산하는 중…</translation>
     </message>
     <message>
         <source>Not solved: %1</source>
-        <translation>풀지 못함: %1</translation>
+        <translation>계산할 수 없음: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is no horizon: write 1y, 90d or 12h</source>
-        <translation>&quot;%1&quot;은(는) 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
+        <translation>&quot;%1&quot; 값은 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
     </message>
     <message>
         <source>Something is wrong with the topology: see the problems.</source>
-        <translation>토폴로지에 잘못이 있습니다. 문제 목록을 보세요.</translation>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>Go o&amp;n</source>
@@ -1954,11 +1954,11 @@
     </message>
     <message>
         <source>nines&lt;br/&gt;Press Start to simulate the topology.</source>
-        <translation>나인&lt;br/&gt;시작을 누르면 토폴로지를 시뮬레이션합니다.</translation>
+        <translation>나인&lt;br/&gt;시작을 클릭하면 토폴로지를 시뮬레이션합니다.</translation>
     </message>
     <message>
         <source>nines, %1 to %2</source>
-        <translation>나인 %1~%2</translation>
+        <translation>%1~%2 나인</translation>
     </message>
     <message>
         <source>nines at least</source>
@@ -1970,7 +1970,7 @@
     </message>
     <message>
         <source>available</source>
-        <translation>사용 가능</translation>
+        <translation>가용성</translation>
     </message>
     <message>
         <source>downtime</source>
@@ -2004,19 +2004,19 @@
     </message>
     <message>
         <source>one year in %1 has an outage</source>
-        <translation>%1년에 한 해꼴로 장애 발생</translation>
+        <translation>%1년 중 1년꼴로 장애 발생</translation>
     </message>
     <message>
         <source>one run in %1 has an outage</source>
-        <translation>실행 %1번에 한 번꼴로 장애 발생</translation>
+        <translation>실행 %1회 중 1회꼴로 장애 발생</translation>
     </message>
     <message>
         <source>one year in 20 above %1</source>
-        <translation>20년에 한 해는 %1 초과</translation>
+        <translation>20년 중 1년은 %1 초과</translation>
     </message>
     <message>
         <source>one run in 20 above %1</source>
-        <translation>실행 20번에 한 번은 %1 초과</translation>
+        <translation>실행 20회 중 1회는 %1 초과</translation>
     </message>
     <message>
         <source>outages</source>
@@ -2048,7 +2048,7 @@
     </message>
     <message>
         <source>lost writes</source>
-        <translation>유실된 쓰기</translation>
+        <translation>쓰기 유실</translation>
     </message>
     <message>
         <source>&lt;b&gt;%1&lt;/b&gt; a year of %2</source>
@@ -2088,11 +2088,11 @@
     </message>
     <message>
         <source>failed requests a year</source>
-        <translation>연간 실패한 요청</translation>
+        <translation>연간 요청 실패</translation>
     </message>
     <message>
         <source>%1 states, in the long run. A simulation from new until a horizon differs by its beginning.</source>
-        <translation>상태 %1개, 장기 평균. 새것에서 시작하는 시뮬레이션은 시작 부분만큼 다릅니다.</translation>
+        <translation>상태 %1개, 장기 평균입니다. 시뮬레이션은 모두 새것일 때 시작하므로 초기 구간만큼 다릅니다.</translation>
     </message>
     <message>
         <source>There is no result yet.</source>
@@ -2114,11 +2114,11 @@
     </message>
     <message>
         <source>so the interval is too narrow: simulate more runs</source>
-        <translation>그래서 구간이 너무 좁습니다. 실행을 늘리세요</translation>
+        <translation>그래서 구간이 너무 좁습니다. 실행 횟수를 늘리세요</translation>
     </message>
     <message>
         <source>%1 of %2 runs make most of the downtime: rarer, longer outages may be missing, and the interval too narrow. Simulate more runs.</source>
-        <translation>실행 %2개 가운데 %1개가 중단 시간의 대부분을 차지합니다. 더 드물고 긴 중단이 빠져 구간이 너무 좁을 수 있습니다. 실행을 늘리세요.</translation>
+        <translation>실행 %2회 가운데 %1회가 중단 시간의 대부분을 차지합니다. 더 드물고 긴 장애가 빠져 구간이 너무 좁을 수 있습니다. 실행 횟수를 늘리세요.</translation>
     </message>
     <message>
         <source>cost</source>
@@ -2126,11 +2126,11 @@
     </message>
     <message>
         <source>as if nobody to&amp;uched it</source>
-        <translation>손대지 않은 것처럼(&amp;U)</translation>
+        <translation>고장만 시뮬레이션(&amp;U)</translation>
     </message>
     <message>
         <source>Without planned work, mistakes, surges and growth: failures alone</source>
-        <translation>계획된 작업, 실수, 부하 급증과 증가 없이 고장만 봅니다</translation>
+        <translation>계획된 작업, 실수, 부하 급증과 증가 없이 고장만 시뮬레이션합니다</translation>
     </message>
 </context>
 <context>
@@ -2141,7 +2141,7 @@
     </message>
     <message>
         <source>Drag parts onto an empty canvas, and link them</source>
-        <translation>빈 캔버스에 부품을 끌어다 놓고 잇습니다</translation>
+        <translation>빈 캔버스에 구성 요소를 끌어다 놓고 연결합니다</translation>
     </message>
     <message>
         <source>Open a file</source>
@@ -2153,7 +2153,7 @@
     </message>
     <message>
         <source>Take a lesson</source>
-        <translation>수업 시작</translation>
+        <translation>실습 시작</translation>
     </message>
     <message>
         <source>Predict, watch it fail, explain; and all topologies of the library</source>
@@ -2169,7 +2169,7 @@
     </message>
     <message>
         <source>Examples, simulated just now</source>
-        <translation>방금 시뮬레이션한 예</translation>
+        <translation>예제와 시뮬레이션 결과</translation>
     </message>
     <message>
         <source>%1 nines</source>
@@ -2181,7 +2181,7 @@
     </message>
     <message>
         <source>A haproxy.cfg: who serves, and how soon a failure is noticed</source>
-        <translation>haproxy.cfg: 누가 처리하고, 고장을 얼마나 빨리 알아채는지</translation>
+        <translation>haproxy.cfg의 서버와 헬스 체크 설정을 가져옵니다</translation>
     </message>
 </context>
 <context>
@@ -2208,7 +2208,7 @@
     </message>
     <message>
         <source>What is shown on the canvas</source>
-        <translation>캔버스에 보일 것</translation>
+        <translation>캔버스에 표시할 내용</translation>
     </message>
     <message>
         <source>Service</source>
@@ -2224,11 +2224,11 @@
     </message>
     <message>
         <source>Something is wrong with the topology: see the problems.</source>
-        <translation>토폴로지에 잘못이 있습니다. 문제 목록을 보세요.</translation>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>What fails alone or together and takes the service down, from the drawing alone.</source>
-        <translation>혼자 또는 함께 고장 나서 서비스를 중단시키는 것을 그림만으로 찾습니다.</translation>
+        <translation>혼자 또는 함께 고장 나면 서비스가 중단되는 구성 요소를 구성도만으로 찾습니다.</translation>
     </message>
     <message>
         <source>component</source>
@@ -2248,11 +2248,11 @@
     </message>
     <message>
         <source>unavailable</source>
-        <translation>사용 불가 비율</translation>
+        <translation>비가용성</translation>
     </message>
     <message>
         <source>why</source>
-        <translation>까닭</translation>
+        <translation>이유</translation>
     </message>
     <message>
         <source>without it %1</source>
@@ -2282,15 +2282,15 @@
     </message>
     <message>
         <source>%1 nines, if failovers took no time.</source>
-        <translation>장애 조치에 시간이 들지 않는다면 나인 %1개.</translation>
+        <translation>장애 조치에 시간이 들지 않는다면 %1 나인입니다.</translation>
     </message>
     <message>
         <source>Not looked at: %1.</source>
-        <translation>살피지 않은 것: %1.</translation>
+        <translation>분석에서 제외: %1.</translation>
     </message>
     <message>
         <source>No importance: %1.</source>
-        <translation>중요도 없음: %1.</translation>
+        <translation>중요도를 계산할 수 없음: %1.</translation>
     </message>
     <message>
         <source>SPOF</source>

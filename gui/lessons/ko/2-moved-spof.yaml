@@ -1,24 +1,24 @@
 nines-lesson: 1
-title: 2. 로드 밸런서 뒤의 서버 두 대
-about: 이중화는 약점을 없애기 전에 먼저 옮긴다.
+title: 2. 로드 밸런서 뒤의 서버 2대
+about: 이중화하면 약점은 없어지기 전에 먼저 다른 곳으로 옮겨 갑니다.
 steps:
-  - title: 서버 두 대
+  - title: 서버 2대
     topology: spof-moved
     text: 이제 서버가 두 대이고, 한 대면 충분합니다. 두 서버 앞에 로드 밸런서가 있습니다.
     question: 단일 장애점이 몇 개 남았습니까?
     answers:
-      - {text: 없음. 서버가 이중화되었으므로, below: 1}
-      - {text: 하나, from: 1, below: 2}
-      - {text: 셋, from: 2}
+      - {text: 서버가 이중화되었으므로 없음, below: 1}
+      - {text: 1개, from: 1, below: 2}
+      - {text: 3개, from: 2}
     points: true
     judged_by: points
     explanation: |
-      로드 밸런서가 빨갛게 표시됩니다. 서비스를 중단시키는 것의 이름이 바뀌었을 뿐입니다. 모든 요청은
-      여전히 기계 한 대를 지납니다.
-  - title: 그만한 값어치가 있었는가?
+      로드 밸런서가 빨갛게 표시됩니다. 중단 원인의 이름이 바뀌었을 뿐입니다. 모든 요청은
+      여전히 장비 한 대를 지납니다.
+  - title: 이중화의 효과
     topology: one-server
     text: 로드 밸런서는 5년마다 고장 나고 하루 안에 교체되는 전용 장비입니다.
-    question: 서버 한 대일 때에 견주어 중단 시간은 이제…
+    question: 서버 한 대일 때와 비교하면 중단 시간은 이제…
     answers:
       - {text: 더 많음, from: 1.1}
       - {text: 거의 그대로, from: 0.75, below: 1.1}
@@ -27,5 +27,5 @@ steps:
     judged_by: downtime_ratio
     explanation: |
       중단 시간이 연간 **{downtime_change}**. 전용 장비는 소프트웨어보다 드물게 고장 나므로 장애는
-      줄었지만, 교체해야 하므로 한 번이 더 깁니다. 다음 단계는 두 번째 로드 밸런서입니다. 갤러리의
+      줄었지만, 교체해야 하므로 한 번의 장애는 더 깁니다. 다음 단계는 두 번째 로드 밸런서입니다. 갤러리의
       *haproxy-keepalived*에 있습니다.

@@ -1,27 +1,27 @@
 nines-lesson: 1
 title: 7. 아무도 모르는 패치
-about: 계획된 작업의 비용, 그리고 위험해지는 때.
+about: 계획된 작업에 드는 비용과 작업이 위험해지는 때를 알아봅니다.
 steps:
-  - title: 서버 두 대를 패치합니다
+  - title: 서버 2대의 패치
     topology: patched-in-turn
     text: |
-      4주에 한 번 일요일 밤에 서버를 한 대씩 패치합니다. 한 대가 15분 동안 떠나 있습니다. 로드 밸런서가 먼저 듣고
+      4주에 한 번 일요일 밤에 서버를 한 대씩 패치합니다. 한 대가 15분 동안 빠집니다. 로드 밸런서는 미리 통보받고
       그 서버에는 요청을 더 보내지 않습니다.
     question: 한 해에 사이트가 얼마나 중단될까요?
     answers:
-      - {text: 6시간 넘게, from: 1h}
+      - {text: 6시간 초과, from: 1h}
       - {text: 몇 초, below: 1min}
       - {text: 30분쯤, from: 1min, below: 1h}
     run: true
     judged_by: downtime
     explanation: |
-      연간 **{downtime}**입니다. 다른 서버가 서비스하는 동안에는 한 대를 작업해도 잃는 것이 없습니다.
-  - title: 그 15분
+      연간 **{downtime}**입니다. 다른 서버가 요청을 처리하는 동안에는 한 대를 작업해도 중단이 없습니다.
+  - title: 패치하는 15분
     topology: one-server
-    text: 서버 한 대가 패치하러 떠나 있는 동안 사이트는 이런 모습입니다.
+    text: 서버 한 대가 패치로 빠져 있는 동안 사이트는 이런 모습입니다.
     question: 지금은 무엇이 단일 장애점입니까?
     answers:
-      - {text: "없음. 서버가 두 대이므로", below: 1}
+      - {text: 서버가 2대이므로 없음, below: 1}
       - {text: 남은 서버, point: server}
       - {text: 사용자, point: users}
     points: true
