@@ -50,7 +50,7 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/summary/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_studies PRIVATE CLI11::CLI11 nines_quick)
+target_link_libraries(nines_cli PUBLIC nines_studies nines_table PRIVATE CLI11::CLI11 nines_quick)
 
 add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli)
