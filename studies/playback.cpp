@@ -345,6 +345,8 @@ Playback::View Playback::view() const {
     Group& out = view.groups.emplace_back();
     out.lost_writes = lost_[g];
     out.phase = phase_of(g);
+    out.is_split =
+        group.failovers.split != kNone<SignalId> && simulator_->value(group.failovers.split);
     if (group.buffer) out.waiting = level(group.buffer->waiting);
     for (const CompiledGroup::Member& member : group.members) {
       Member& m = out.members.emplace_back();

@@ -57,6 +57,7 @@ class Playback {
     double lost_writes = 0.0;  ///< since the start
     double waiting = 0.0;      ///< in a queue
     std::string phase;         ///< what it does about a failure: "takeover"; empty: nothing
+    bool is_split = false;     ///< more members are active than may be
     std::vector<Member> members;
   };
   struct View {

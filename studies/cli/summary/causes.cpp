@@ -9,7 +9,11 @@ namespace nines::cli {
 namespace {
 
 /// Shares of the downtime, by their words.
-using Shares = std::map<std::string, double>;
+using Shares = std::map<std::string, Estimate>;
+
+void add_cause(Shares& shares, const std::string& words, const Estimate& share) {
+  add_share(shares.try_emplace(words, Estimate{0.0, 0.0, 0.0}).first->second, share);
+}
 
 /// What people and the load bring about, and what a group waits for. Null: neither.
 const std::pair<const char*, const char*>* words_for(const std::string& key) {
@@ -36,6 +40,7 @@ const std::pair<const char*, const char*>* words_for(const std::string& key) {
       {": paused", {"{} has paused", "{} 일시 정지"}},
       {": overload", {"overload of {}", "{} 과부하"}},
       {": restart", {"restart of {}", "{} 재시작"}},
+      {": bad release", {"bad releases of {}", "{} 잘못된 배포"}},
       {": start", {"start of {}", "{} 시작"}},
       {": planned work", {"planned work on {}", "{} 계획된 작업"}}};
   const auto at = kCauses.find(key);
@@ -53,9 +58,30 @@ const TopologyGroup* group_with(const Topology& topology, const std::vector<std:
   return found;
 }
 
-/// Sets that differ only in which members of a group they have get the same words.
-std::string words_of_set(const Teller& teller, const std::vector<std::string>& names) {
-  const Wording& say = teller.say;
+/// By what began the outages, where more than failures matter; else empty.
+Shares by_origin(const Teller& teller, const ServiceEstimates& service) {
+  const std::string failures = teller.say("failures", "고장");
+  Shares shares;
+  double touched = 0.0;
+  for (const BlameShare& origin : service.by_origin) {
+    const auto* const words = words_for(origin.names.front());
+    add_cause(shares, words != nullptr ? teller.say(words->first, words->second) : failures,
+              origin.share);
+    if (words != nullptr) touched += origin.share.value;
+  }
+  return touched >= 0.1 ? shares : Shares{};
+}
+
+}  // namespace
+
+void add_share(Estimate& sum, const Estimate& share) {
+  sum.value = std::min(1.0, sum.value + share.value);
+  sum.low = std::min(sum.value, sum.low + std::max(0.0, share.low));
+  sum.high = std::min(1.0, sum.high + share.high);
+}
+
+std::string words_of_set(const Topology& topology, const Wording& say,
+                         const std::vector<std::string>& names) {
   const std::string& first = names.front();
   if (names.size() == 1) {
     if (first == kMisplacedRoles) return say(kMisplacedRoles, "옮겨지지 않는 역할");
@@ -66,9 +92,13 @@ std::string words_of_set(const Teller& teller, const std::vector<std::string>& n
                                  : say("failure of {}", "{} 고장", without_domain(first));
     }
     const auto* const words = words_for(first.substr(colon));
-    return words != nullptr ? say(words->first, words->second, first.substr(0, colon)) : first;
+    if (words == nullptr) return first;
+    const auto group =
+        std::ranges::find(topology.groups, first.substr(0, colon), &TopologyGroup::name);
+    return say(words->first, words->second,
+               group == topology.groups.end() ? first.substr(0, colon) : group->whole_name());
   }
-  const TopologyGroup* const group = group_with(teller.report.topology, names);
+  const TopologyGroup* const group = group_with(topology, names);
   if (group != nullptr && names.size() > 2 && names.size() == group->members.size()) {
     return say("all {} in {} down together", "{1} 구성원 {0}개 모두 동시 고장", names.size(),
                group->whole_name());
@@ -83,43 +113,35 @@ std::string words_of_set(const Teller& teller, const std::vector<std::string>& n
   return say("{} down together", "{} 동시 고장", say.names(plain));
 }
 
-/// By what began the outages, where more than failures matter; else empty.
-Shares by_origin(const Teller& teller, const ServiceEstimates& service) {
-  const std::string failures = teller.say("failures", "고장");
-  Shares shares;
-  double touched = 0.0;
-  for (const BlameShare& origin : service.by_origin) {
-    const auto* const words = words_for(origin.names.front());
-    shares[words != nullptr ? teller.say(words->first, words->second) : failures] +=
-        origin.share.value;
-    if (words != nullptr) touched += origin.share.value;
+std::vector<Cause> causes_by_share(const Teller& teller, const ServiceEstimates& service) {
+  constexpr std::size_t kMostSets = 40;  // that are put into words
+  Shares shares = by_origin(teller, service);
+  for (const BlameShare& set : first_of(service.by_set, shares.empty() ? kMostSets : 0)) {
+    if (!set.names.empty())
+      add_cause(shares, words_of_set(teller.report.topology, teller.say, set.names), set.share);
   }
-  return touched >= 0.1 ? shares : Shares{};
+  std::vector<Cause> causes;
+  for (const auto& [words, share] : shares) causes.push_back({words, share});
+  std::ranges::stable_sort(causes, std::greater<>(), [](const Cause& c) { return c.share.value; });
+  return causes;
 }
 
-}  // namespace
-
 std::string causes_of(const Teller& teller, const ServiceEstimates& service) {
-  constexpr std::size_t kMostSets = 40;  // that are put into words
   constexpr std::size_t kWidest = 80;
-  Shares shares = by_origin(teller, service);
-  const bool of_sets = shares.empty();
-  for (const BlameShare& set : first_of(service.by_set, of_sets ? kMostSets : 0)) {
-    if (!set.names.empty()) shares[words_of_set(teller, set.names)] += set.share.value;
-  }
-  std::vector<std::pair<std::string, double>> sorted(shares.begin(), shares.end());
-  std::ranges::stable_sort(sorted, std::greater<>(),
-                           [](const auto& cause) { return cause.second; });
+  const bool of_sets = by_origin(teller, service).empty();
+  const std::vector<Cause> sorted = causes_by_share(teller, service);
   const Wording& say = teller.say;
   if (sorted.empty()) return {};
-  const auto& [first, first_share] = sorted.front();
+  const std::string& first = sorted.front().words;
+  const double first_share = sorted.front().share.value;
   if (teller.services.size() > 1)
     return say("{} of it by {}", "{1} {0}", say.share(first_share), first);
   std::string text =
       say("{}: {} of the downtime", "{}: 중단 시간의 {}", first, say.share(first_share));
   double rest = 1.0 - first_share;
-  for (const auto& [words, share] : first_of(sorted, 4).subspan(1)) {
-    const std::string one = words + " " + say.share(share);
+  for (const Cause& cause : first_of(sorted, 4).subspan(1)) {
+    const double share = cause.share.value;
+    const std::string one = cause.words + " " + say.share(share);
     if ((of_sets && share < 0.01) || columns(text) + columns(one) > kWidest) break;
     text += ", " + one;
     rest -= share;

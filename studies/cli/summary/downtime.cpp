@@ -125,6 +125,7 @@ SummaryLines of_the_service(const Teller& teller) {
   const std::string label = say("Downtime", "중단 시간");
   SummaryLines lines{{label, downtime_of(teller, s)}};
   if (teller.doubt_of(s) != nullptr && !s.none_seen) {
+    lines.front().is_urgent = true;
     lines.push_back({label, mean_downtime_of(teller, s) +
                                 say(" with the likeliest inputs, which the other lines assume",
                                     "(대푯값 기준, 다른 줄도 같음)")});
@@ -132,7 +133,7 @@ SummaryLines of_the_service(const Teller& teller) {
   const auto add = [&](SummaryLine line) {
     if (!line.text.empty()) lines.push_back(std::move(line));
   };
-  add({label, shedding_of(teller, s), Tone::bad});
+  add({.label = label, .text = shedding_of(teller, s), .tone = Tone::bad, .is_urgent = true});
   add({say("Outages", "장애"), outages_of(teller, s), Tone::plain, true});
   add({say("Causes", "원인"), causes_of(teller, s)});
   return lines;
@@ -161,6 +162,7 @@ SummaryLines of_each_service(const Teller& teller) {
          (s->none_seen ? say("Downtime: ", "중단 시간: ") : say("Down ", "중단 시간: ")) +
              downtime + (shedding.empty() ? causes : "; " + shedding),
          shedding.empty() ? Tone::plain : Tone::bad});
+    lines.back().is_urgent = !shedding.empty();
   }
   if (teller.services.size() > kMostServicesTold) {
     lines.push_back({"…", say("{} more services, none of them down for longer",

@@ -52,6 +52,7 @@ void shorten(SummaryLines& lines, std::size_t most) {
     }
     if (best == 0) return;
     lines[best - 1].text += ". " + lines[best].text;
+    lines[best - 1].is_urgent = lines[best - 1].is_urgent || lines[best].is_urgent;
     lines[best - 1].tone = std::max(lines[best - 1].tone, lines[best].tone);
     lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(best));
   }
@@ -72,7 +73,7 @@ const ServiceDoubt* Teller::doubt_of(const ServiceEstimates& service) const {
   return at != all.end() && at->unavailability.mean > 0 ? &*at : nullptr;
 }
 
-RunSummary summary_of(const Report& report, const SummaryOptions& options) {
+Teller teller_of(const Report& report, const SummaryOptions& options) {
   Teller teller{report, options, Wording(options.language),
                 of_years(report.estimates, report.estimates.per.years())};
   for (const ServiceEstimates& s : teller.estimates.services) {
@@ -80,6 +81,11 @@ RunSummary summary_of(const Report& report, const SummaryOptions& options) {
   }
   std::ranges::stable_sort(teller.services, std::greater<>(),
                            [](const auto* s) { return s->unavailability.value; });
+  return teller;
+}
+
+RunSummary summary_of(const Report& report, const SummaryOptions& options) {
+  const Teller teller = teller_of(report, options);
   RunSummary summary{report.topology.name + (options.changes.empty() ? "" : " " + options.changes),
                      scope_of(teller),
                      runs_of(teller),
@@ -92,10 +98,12 @@ RunSummary summary_of(const Report& report, const SummaryOptions& options) {
   }
   const bool is_one = teller.services.size() == 1;
   const SummaryLines of_services = is_one ? of_the_service(teller) : of_each_service(teller);
+  SummaryLines warnings = warning_lines(teller);
+  for (SummaryLine& line : warnings) line.is_urgent = true;
   for (const SummaryLines& more : {verdict_lines(teller),
                                    of_services,
                                    losses_and_costs(teller),
-                                   warning_lines(teller),
+                                   warnings,
                                    left_out_lines(teller),
                                    input_lines(teller),
                                    {next_line(teller)}}) {
@@ -112,7 +120,7 @@ std::string summary_text(const RunSummary& summary, const Paint& paint) {
   std::string out = fmt::format("{}: {} {}\n", paint.bold(summary.name), summary.scope,
                                 paint.faint("(" + summary.runs + ")"));
   std::string last;
-  for (const auto& [label, text, tone, is_extra] : summary.lines) {
+  for (const auto& [label, text, tone, is_extra, is_urgent] : summary.lines) {
     const std::string shown = std::exchange(last, label) == label ? "" : label;
     out += (shown.empty() ? "" : paint.bold(shown)) + std::string(width + 2 - width_of(shown), ' ');
     out += tone == Tone::good   ? paint.good(text)

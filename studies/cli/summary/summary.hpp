@@ -16,7 +16,8 @@ struct SummaryLine {
   std::string label;  ///< lines of one label stand together, and it is shown once
   std::string text;
   Tone tone = Tone::plain;
-  bool is_extra = false;  ///< it goes first where there are too many lines
+  bool is_extra = false;   ///< it goes first where there are too many lines
+  bool is_urgent = false;  ///< the figure of the downtime must not be shown without it
 };
 using SummaryLines = std::vector<SummaryLine>;
 

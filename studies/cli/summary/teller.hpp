@@ -1,7 +1,7 @@
 // What the parts of the summary share.
 #pragma once
 
-#include "studies/cli/summary/summary.hpp"
+#include "studies/cli/summary/headline.hpp"
 
 namespace nines::cli {
 
@@ -22,10 +22,16 @@ struct Teller {
   const ServiceDoubt* doubt_of(const ServiceEstimates& service) const;
 };
 
+// summary.cpp
+Teller teller_of(const Report& report, const SummaryOptions& options);
+
 // verdicts.cpp
 SummaryLines verdict_lines(const Teller& teller);
 /// Of one among several services; empty: it has no objectives.
 SummaryLine verdict_of(const Teller& teller, const ServiceEstimates& service);
+
+/// Its own objectives and those of the whole topology, the worst first.
+std::vector<Verdict> verdicts_on(const Teller& teller, const ServiceEstimates& service);
 
 // downtime.cpp
 /// Downtime, outages and causes of the only service.
@@ -35,6 +41,12 @@ SummaryLines of_each_service(const Teller& teller);
 SummaryLines losses_and_costs(const Teller& teller);
 
 // causes.cpp
+void add_share(Estimate& sum, const Estimate& share);
+/// Sets that differ only in which members of a group they have get the same words.
+std::string words_of_set(const Topology& topology, const Wording& say,
+                         const std::vector<std::string>& names);
+/// Largest first.
+std::vector<Cause> causes_by_share(const Teller& teller, const ServiceEstimates& service);
 /// Empty: no downtime was seen.
 std::string causes_of(const Teller& teller, const ServiceEstimates& service);
 

@@ -151,6 +151,22 @@ SummaryLine verdict_of(const Teller& teller, const ServiceEstimates& service) {
   return {{}, joined(all, ". ", &SummaryLine::text), all.front().tone};
 }
 
+std::vector<Verdict> verdicts_on(const Teller& teller, const ServiceEstimates& service) {
+  const std::vector<ObjectiveEstimate>& all = teller.estimates.objectives;
+  std::vector<Verdict> verdicts;
+  for (const ObjectiveEstimate& o : all) {
+    const bool has_own = o.of.empty() && std::ranges::any_of(all, [&](const auto& other) {
+                           return other.name == o.name && is_of_a_service(other);
+                         });
+    if (has_own || (is_of_a_service(o) && o.of != service.name)) continue;
+    const std::string objective = target_of(teller, o);
+    const SummaryLine line = line_of(teller, o);
+    verdicts.push_back({objective, line.text.substr(objective.size() + 2), line.tone});
+  }
+  std::ranges::stable_sort(verdicts, std::greater<>(), &Verdict::tone);
+  return verdicts;
+}
+
 SummaryLines verdict_lines(const Teller& teller) {
   const std::vector<ObjectiveEstimate>& objectives = teller.estimates.objectives;
   const bool is_one = teller.services.size() == 1;
