@@ -12,7 +12,7 @@ struct Cause {
   Estimate share;  ///< of the downtime; the range of a sum is the sum of the ranges
 };
 
-struct Verdict {
+struct ObjectiveVerdict {
   std::string objective;  ///< "Outages of at most 1 h"
   std::string outcome;    ///< "met in 91 years of 100"
   Tone tone = Tone::plain;
@@ -20,7 +20,7 @@ struct Verdict {
 
 struct Headline {
   std::string sentence;  ///< "shop is down 1 h 45 min a year, mostly by releases."
-  std::vector<Verdict> verdicts;
+  std::vector<ObjectiveVerdict> verdicts;
   std::vector<Cause> causes;  ///< largest first
 };
 

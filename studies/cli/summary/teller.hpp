@@ -31,7 +31,7 @@ SummaryLines verdict_lines(const Teller& teller);
 SummaryLine verdict_of(const Teller& teller, const ServiceEstimates& service);
 
 /// Its own objectives and those of the whole topology, the worst first.
-std::vector<Verdict> verdicts_on(const Teller& teller, const ServiceEstimates& service);
+std::vector<ObjectiveVerdict> verdicts_on(const Teller& teller, const ServiceEstimates& service);
 
 // downtime.cpp
 /// Downtime, outages and causes of the only service.

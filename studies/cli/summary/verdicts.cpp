@@ -151,9 +151,9 @@ SummaryLine verdict_of(const Teller& teller, const ServiceEstimates& service) {
   return {{}, joined(all, ". ", &SummaryLine::text), all.front().tone};
 }
 
-std::vector<Verdict> verdicts_on(const Teller& teller, const ServiceEstimates& service) {
+std::vector<ObjectiveVerdict> verdicts_on(const Teller& teller, const ServiceEstimates& service) {
   const std::vector<ObjectiveEstimate>& all = teller.estimates.objectives;
-  std::vector<Verdict> verdicts;
+  std::vector<ObjectiveVerdict> verdicts;
   for (const ObjectiveEstimate& o : all) {
     const bool has_own = o.of.empty() && std::ranges::any_of(all, [&](const auto& other) {
                            return other.name == o.name && is_of_a_service(other);
@@ -163,7 +163,7 @@ std::vector<Verdict> verdicts_on(const Teller& teller, const ServiceEstimates& s
     const SummaryLine line = line_of(teller, o);
     verdicts.push_back({objective, line.text.substr(objective.size() + 2), line.tone});
   }
-  std::ranges::stable_sort(verdicts, std::greater<>(), &Verdict::tone);
+  std::ranges::stable_sort(verdicts, std::greater<>(), &ObjectiveVerdict::tone);
   return verdicts;
 }
 
