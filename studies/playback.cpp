@@ -346,7 +346,7 @@ Playback::View Playback::view() const {
     out.lost_writes = lost_[g];
     out.phase = phase_of(g);
     out.is_split =
-        group.failovers.split != kNone<SignalId> && simulator_->value(group.failovers.split);
+        group.failovers.split != kNone<SignalId> && !simulator_->value(group.failovers.split);
     if (group.buffer) out.waiting = level(group.buffer->waiting);
     for (const CompiledGroup::Member& member : group.members) {
       Member& m = out.members.emplace_back();
