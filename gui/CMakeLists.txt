@@ -18,62 +18,17 @@ target_link_libraries(nines_charts PUBLIC nines_studies Qt6::Widgets Qt6::Charts
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 
 # What a person changes by drawing, as edits of the document: without Qt.
-add_library(nines_drawing STATIC drawing/changes.cpp drawing/edit.cpp drawing/mentions.cpp
-  drawing/positions.cpp drawing/separate.cpp)
-target_link_libraries(nines_drawing PUBLIC nines_topologies)
+file(GLOB sources CONFIGURE_DEPENDS drawing/*.cpp)
+add_library(nines_drawing STATIC ${sources})
+target_link_libraries(nines_drawing PUBLIC nines_table PRIVATE nines_quick)
 set_target_properties(nines_drawing PROPERTIES AUTOMOC OFF AUTORCC OFF)
 
-add_library(nines_gui STATIC
-  canvas/canvas.hpp
-  canvas/items.cpp
-  canvas/scene.cpp
-  canvas/linking.cpp
-  canvas/view.cpp
-  document/document.cpp
-  document/document.hpp
-  document/editor.cpp
-  document/editor.hpp
-  document/recovery.cpp
-  document/recovery.hpp
-  forms/form.cpp
-  forms/property_sheet.cpp
-  forms/property_sheet.hpp
-  icons.qrc
-  lessons/lesson_flow.cpp
-  lessons/lesson_flow.hpp
-  lessons/lesson_panel.cpp
-  lessons/lesson_panel.hpp
-  lessons/lessons.cpp
-  lessons/lessons_page.cpp
-  lessons/lessons_page.hpp
-  lessons/seen.cpp
-  look/flow_layout.cpp
-  look/icons.cpp
-  main_window.cpp
-  main_window.hpp
-  main_window_actions.cpp
-  main_window_files.cpp
-  main_window_lessons.cpp
-  main_window_lists.cpp
-  playback/playback_panel.cpp
-  playback/playback_panel.hpp
-  playback/sentences.cpp
-  playback/timeline.cpp
-  playback/timeline.hpp
-  start/library_view.cpp
-  start/start_page.cpp
-  start/start_page.hpp
-  work/compare_page.cpp
-  work/compare_page.hpp
-  work/export.cpp
-  work/results_page.cpp
-  work/results_page.hpp
-  work/structure_panel.cpp
-  work/structure_panel.hpp
-  work/summary_view.cpp
-  work/summary_view.hpp
-  work/task.cpp
-  work/task.hpp)
+# Headers are listed for the sake of moc.
+file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
+  diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp look/*.?pp playback/*.?pp results/*.?pp
+  start/*.?pp work/*.?pp)
+list(FILTER sources EXCLUDE REGEX "/look/(phrases|theme|words)\\.")  # of the charts
+add_library(nines_gui STATIC ${sources} icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_cli nines_drawing PRIVATE nines_quick)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.

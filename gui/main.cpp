@@ -77,10 +77,9 @@ int main(int argc, char** argv) {
   QApplication::setApplicationName("nines-gui");
   QApplication::setApplicationVersion(NINES_VERSION);
   QApplication::setDesktopFileName("nines-gui");
-  QApplication::setStyle("Fusion");
   QApplication::setWindowIcon(QIcon(":/icons/nines.svg"));
   if (!QFontMetrics(QApplication::font()).inFontUcs4(0xAC00)) {
-    std::fprintf(stderr, "nines-gui: no Korean font; the package fonts-nanum has one\n");
+    std::fprintf(stderr, "nines-gui: no Korean font; the package fonts-noto-cjk has one\n");
   }
   MainWindow window;
   window.show();

@@ -15,17 +15,21 @@
 #include <QTranslator>
 
 #include "gui/canvas/canvas.hpp"
+#include "gui/canvas/next_step_bar.hpp"
+#include "gui/canvas/palette.hpp"
+#include "gui/compare/compare_page.hpp"
 #include "gui/document/document.hpp"
 #include "gui/document/editor.hpp"
 #include "gui/document/recovery.hpp"
+#include "gui/forms/brief_form.hpp"
 #include "gui/forms/property_sheet.hpp"
 #include "gui/lessons/lesson_flow.hpp"
 #include "gui/lessons/lessons_page.hpp"
 #include "gui/look/texts.hpp"
 #include "gui/playback/playback_panel.hpp"
+#include "gui/results/results_page.hpp"
+#include "gui/results/room_view.hpp"
 #include "gui/start/start_page.hpp"
-#include "gui/work/compare_page.hpp"
-#include "gui/work/results_page.hpp"
 #include "gui/work/structure_panel.hpp"
 
 namespace nines::gui {
@@ -64,12 +68,15 @@ class MainWindow final : public QMainWindow {
   void show_page(Page page);
   enum class Tray : unsigned char { problems, outline, playback, structure };
   void show_tray(Tray tray);
-  enum class Side : unsigned char { properties, text };
+  void close_tray();
+  enum class Side : unsigned char { brief, properties, text };
   void show_side(Side side);
 
   void run();
   void begin_lesson(const QString& path);
   void save_canvas(const QString& path);
+  /// The entries "what if" for a thing of the drawing.
+  void add_what_ifs(QMenu& menu, const QString& thing);
 
   Document& document() { return document_; }
   CanvasScene& scene() { return *scene_; }
@@ -83,7 +90,11 @@ class MainWindow final : public QMainWindow {
   LessonsPage& lessons_page() { return *lessons_; }
   LessonPanel& lesson() { return *lesson_; }
   StartPage& start_page() { return *start_; }
+  NextStepBar& next_step_bar() { return *next_step_; }
+  RoomView& room() { return *room_; }
   QTableWidget& problems() { return *problems_; }
+  /// Something is being worked out in the background.
+  bool is_busy() const;
   QTableWidget& outline() { return *outline_; }
   QListWidget& palette_list() { return *palette_; }
   QAction* action(const QString& name) const { return actions_.at(name); }
@@ -100,6 +111,7 @@ class MainWindow final : public QMainWindow {
  protected:
   void closeEvent(QCloseEvent* event) override;
   void changeEvent(QEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
   void dragEnterEvent(QDragEnterEvent* event) override;
   void dropEvent(QDropEvent* event) override;
 
@@ -109,6 +121,16 @@ class MainWindow final : public QMainWindow {
   void make_actions();
   void make_menus();
   void make_pages();
+  QWidget* make_design_page();
+  QWidget* make_corner();
+  void make_status_bar();
+  void connect_pages();
+  void speak(const QString& language);
+  void fit_to_screen();
+  void size_panels();
+  void commit();
+  void show_status();
+  void show_problem(std::size_t problem);
   void connect_lessons();
   bool teach(const QString& path);
   void show_problems();
@@ -124,10 +146,11 @@ class MainWindow final : public QMainWindow {
   void context_menu(const QString& name, QPoint global);
   void about();
   void say(const QString& text);
-  void print_canvas();
+  void print();
 
   QSettings settings_;
   Document document_;
+  Problems found_{document_};
   std::unique_ptr<Recovery> recovery_;
   Texts texts_;
   QTranslator translator_;
@@ -137,7 +160,6 @@ class MainWindow final : public QMainWindow {
   bool dark_ = false;
   bool selecting_ = false;
   bool outline_is_old_ = false;
-  std::vector<Diagnostic> told_;  ///< by row of the problems
 
   CanvasScene* scene_ = nullptr;
   CanvasView* view_ = nullptr;
@@ -150,24 +172,31 @@ class MainWindow final : public QMainWindow {
   LessonsPage* lessons_ = nullptr;
   LessonPanel* lesson_ = nullptr;
   LessonFlow* flow_ = nullptr;
-  QListWidget* palette_ = nullptr;
+  Palette* palette_ = nullptr;
+  NextStepBar* next_step_ = nullptr;
+  BriefForm* brief_ = nullptr;
+  RoomView* room_ = nullptr;
   QTableWidget* problems_ = nullptr;
   QTableWidget* outline_ = nullptr;
   QTabWidget* pages_ = nullptr;
-  QTabWidget* tray_ = nullptr;
+  QStackedWidget* tray_ = nullptr;
+  std::vector<QPushButton*> tray_buttons_;
   QTabWidget* side_ = nullptr;
   QSplitter* across_ = nullptr;
   QSplitter* down_ = nullptr;
   QSplitter* outer_ = nullptr;
   StartPage* start_ = nullptr;
   QStackedWidget* front_ = nullptr;
-  QToolBar* tools_ = nullptr;
+  QPushButton* run_ = nullptr;
+  QLabel* zoom_ = nullptr;
   QMenu* recent_ = nullptr;
   QLabel* said_ = nullptr;
   std::map<QString, QAction*> actions_;
   std::vector<std::pair<QAction*, QString>> icons_;
   QString before_lesson_;  ///< the file that was open
   bool presenting_ = false;
+  bool is_narrow_ = false;
+  Qt::WindowStates before_room_;
   int text_size_ = 100;
 };
 

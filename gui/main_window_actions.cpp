@@ -5,7 +5,6 @@
 #include <QFileDialog>
 #include <QMenuBar>
 #include <QMessageBox>
-#include <QToolBar>
 
 #include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
@@ -85,7 +84,7 @@ void MainWindow::make_actions() {
   add(
       "save-figures", "", K("Ctrl+Shift+C"), [] { return tr("Save all &figures…"); },
       [this] {
-        if (!results_->result() || !results_->topology()) {
+        if (!results_->result()) {
           say(tr("There is no result yet."));
           return;
         }
@@ -93,16 +92,17 @@ void MainWindow::make_actions() {
             this, tr("Save all figures"), "figures.csv", tr("Data (*.csv);;JSON (*.json)"));
         if (path.isEmpty()) return;
         QFile file(path);
-        const std::string figures = path.endsWith(".json")
-                                        ? json_of(*results_->topology(), *results_->result())
-                                        : csv_of(*results_->topology(), *results_->result());
+        const std::string figures =
+            path.endsWith(".json")
+                ? json_of(*results_->answer().drawn.topology, *results_->result())
+                : csv_of(*results_->answer().drawn.topology, *results_->result());
         if (!file.open(QIODevice::WriteOnly) ||
             file.write(figures.data(), static_cast<qint64>(figures.size())) < 0) {
           QMessageBox::warning(this, tr("Save all figures"), path + ": " + file.errorString());
         }
       });
   add(
-      "print", "", K::Print, [] { return tr("&Print the drawing…"); }, [this] { print_canvas(); });
+      "print", "", K::Print, [] { return tr("&Print…"); }, [this] { print(); });
   add(
       "start", "", K("Alt+Home"), [] { return tr("S&tart page"); }, [this] { show_start(); });
   add(
@@ -224,13 +224,20 @@ void MainWindow::make_actions() {
       "layout", "layout", K("Ctrl+Shift+A"), [] { return tr("&Lay out anew"); },
       on_canvas(&CanvasView::lay_out));
 
+  add(
+      "free", "", K("Ctrl+Shift+M"), [] { return tr("Place parts &freely"); },
+      on_canvas(&CanvasView::place_freely));
+  add(
+      "twin", "", K("Ctrl+T"), [] { return tr("&One more like this"); },
+      on_canvas(&CanvasView::add_twin_of_selected));
+
   // Looking.
   add(
       "zoom-in", "", K::ZoomIn, [] { return tr("Zoom &in"); }, [this] { view_->zoom_by(1.25); });
   add(
       "zoom-out", "", K::ZoomOut, [] { return tr("Zoom &out"); }, [this] { view_->zoom_by(0.8); });
   add(
-      "fit", "fit", K("Ctrl+0"), [] { return tr("&Fit"); }, [this] { view_->fit(); });
+      "fit", "fit", K("Ctrl+0"), [] { return tr("&Fit"); }, [this] { view_->show_all(); });
   QAction* dark = add(
       "dark", "", K("Ctrl+Shift+D"), [] { return tr("&Dark"); },
       [this] { set_dark(actions_["dark"]->isChecked()); });
@@ -279,6 +286,9 @@ void MainWindow::make_actions() {
       "tray-structure", "", K("Alt+4"), [] { return tr("&Structure"); },
       [this] { show_tray(Tray::structure); });
   add(
+      "side-brief", "", K("Alt+0"), [] { return tr("Brie&f"); },
+      [this] { show_side(Side::brief); });
+  add(
       "side-properties", "", K("Alt+5"), [] { return tr("P&roperties"); },
       [this] { show_side(Side::properties); });
   add(
@@ -298,27 +308,26 @@ void MainWindow::make_actions() {
   add(
       "solve", "exact", K("Ctrl+Shift+X"), [] { return tr("Solve &exactly"); },
       [this] {
-        sheet_->commit();
+        commit();
         show_page(Page::results);
         results_->solve_exactly();
       });
   add(
       "spof", "spof", K("Ctrl+Shift+F"), [] { return tr("Find single points of &failure"); },
       [this] {
-        sheet_->commit();
+        commit();
         show_page(Page::design);
         show_tray(Tray::structure);
         structure_->start();
       });
   add(
-      "playback", "", K("Ctrl+P, P"), [] { return tr("&Begin or end playback"); },
+      "playback", "", K("F9"), [] { return tr("&Begin or end playback"); },
       [this] {
-        sheet_->commit();
+        commit();
         show_page(Page::design);
         show_tray(Tray::playback);
         playback_->active() ? playback_->end() : void(playback_->begin());
       });
-  actions_["playback"]->setShortcut(K("F9"));
   add(
       "play", "", K("F10"), [] { return tr("P&lay or pause"); },
       [this] { playback_->playing() ? playback_->pause() : playback_->play(); });
@@ -331,7 +340,7 @@ void MainWindow::make_actions() {
   add(
       "compare-this", "", K("Ctrl+Shift+K"), [] { return tr("Add to the &comparison"); },
       [this] {
-        sheet_->commit();
+        commit();
         compare_->add_current();
         show_page(Page::compare);
       });
@@ -359,8 +368,8 @@ void MainWindow::make_menus() {
   menu(nullptr, [] { return tr("&Edit"); },
        {"undo", "redo", nullptr, "cut", "copy", "paste", "duplicate", "delete", nullptr,
         "select-all", "rename"});
-  QMenu* draw =
-      menu(nullptr, [] { return tr("&Draw"); }, {"connect", "link", "stream", nullptr, "group"});
+  QMenu* draw = menu(nullptr, [] { return tr("&Draw"); },
+                     {"twin", nullptr, "connect", "link", "stream", nullptr, "group"});
   QMenu* policies = menu(draw, [] { return tr("Group &as"); }, {});
   for (const Policy& policy : all_policies()) {
     policies->addAction(actions_.at("group-" + text(policy.record.name)));
@@ -369,12 +378,12 @@ void MainWindow::make_menus() {
   draw->addSeparator();
   menu(draw, [] { return tr("A&lign"); },
        {"align-left", "align-right", "align-top", "align-bottom", "row", "column"});
-  draw->addAction(actions_.at("layout"));
-  QMenu* view =
-      menu(nullptr, [] { return tr("&View"); },
-           {"zoom-in", "zoom-out", "fit", nullptr, "page-design", "page-results", "page-compare",
-            "page-lessons", nullptr, "tray-problems", "tray-outline", "tray-playback",
-            "tray-structure", "side-properties", "side-text", nullptr, "present", "dark"});
+  for (const char* name : {"layout", "free"}) draw->addAction(actions_.at(name));
+  QMenu* view = menu(
+      nullptr, [] { return tr("&View"); },
+      {"zoom-in", "zoom-out", "fit", nullptr, "page-design", "page-results", "page-compare",
+       "page-lessons", nullptr, "tray-problems", "tray-outline", "tray-playback", "tray-structure",
+       "side-brief", "side-properties", "side-text", nullptr, "present", "dark"});
   menu(view, [] { return tr("Text si&ze"); },
        {"text-size-100", "text-size-125", "text-size-150", "text-size-175", "text-size-200"});
   menu(view, [] { return tr("Lan&guage"); }, {"english", "korean"});
@@ -383,16 +392,7 @@ void MainWindow::make_menus() {
         "step", nullptr, "compare-this"});
   menu(nullptr, [] { return tr("&Help"); }, {"page-lessons", "about"});
 
-  QToolBar* bar = tools_ = addToolBar(QString());
-  bar->setObjectName("tools");
-  bar->setMovable(false);
-  bar->setIconSize({22, 22});
-  for (const char* name : {"new",   "open",   "save",    "",       "undo", "redo", "",    "connect",
-                           "group", "domain", "service", "layout", "fit",  "",     "run", "pause",
-                           "stop",  "",       "solve",   "spof",   "",     "back", "step"}) {
-    *name == '\0' ? void(bar->addSeparator()) : bar->addAction(actions_.at(name));
-  }
-  texts_.set([bar] { bar->setWindowTitle(tr("Tools")); });
+  pages_->setCornerWidget(make_corner());
 }
 
 }  // namespace nines::gui

@@ -14,6 +14,7 @@
 
 #include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
+#include "gui/work/export.hpp"
 #include "topologies/importing/import.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -25,7 +26,7 @@ constexpr int kMostRecent = 8;
 }  // namespace
 
 bool MainWindow::may_lose_changes() {
-  sheet_->commit();
+  commit();
   if (!document_.is_changed()) return true;
   switch (ask_about_changes()) {
     case Answer::save:
@@ -59,7 +60,7 @@ bool MainWindow::open(const QString& path) {
   note_recent(document_.path());
   view_->fit();
   show_page(Page::design);
-  if (!document_.loaded().problems().empty()) show_tray(Tray::problems);
+  if (found_.all().size() > 1) show_tray(Tray::problems);
   return true;
 }
 
@@ -92,6 +93,7 @@ bool MainWindow::import_from(const QString& path) {
   playback_->end();
   structure_->clear();
   document_.take(text(imported->topology), {}, QFileInfo(path).completeBaseName() + ".yaml");
+  next_step_->tell_of_import();
   view_->fit();
   show_page(Page::design);
   return true;
@@ -118,7 +120,7 @@ bool MainWindow::open_copy(const QString& path) {
 }
 
 bool MainWindow::save() {
-  sheet_->commit();
+  commit();
   if (document_.path().isEmpty()) {
     actions_["save-as"]->trigger();
     return !document_.is_changed();
@@ -189,9 +191,6 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   results_->job().stop();
   playback_->pause();
   settings_.setValue("geometry", saveGeometry());
-  settings_.setValue("across", across_->saveState());
-  settings_.setValue("down", down_->saveState());
-  settings_.setValue("outer", outer_->saveState());
   event->accept();
 }
 
@@ -208,25 +207,27 @@ void MainWindow::dropEvent(QDropEvent* event) {
 }
 
 void MainWindow::save_canvas(const QString& path) {
-  const QRectF box = scene_->drawn().adjusted(-30, -30, 30, 30);
   try {
-    save_picture(path, box.size().toSize(), document_.name(), [&](QPainter& painter) {
-      painter.setRenderHint(QPainter::Antialiasing);
-      scene_->render(&painter, QRectF(QPointF(), box.size()), box);
-    });
+    const bool of_result = pages_->currentWidget() == results_ && results_->drawing().isVisible();
+    save_diagram(of_result ? results_->drawing().diagram() : *scene_, path, document_.name());
     say(tr("Saved."));
   } catch (const std::exception& error) {
     QMessageBox::warning(this, tr("Save the drawing"), text(error.what()));
   }
 }
 
-void MainWindow::print_canvas() {
+/// The result where that is looked at; else the drawing.
+void MainWindow::print() {
   QPrinter printer(QPrinter::HighResolution);
   printer.setPageOrientation(QPageLayout::Landscape);
   QPrintDialog dialog(&printer, this);
   if (dialog.exec() != QDialog::Accepted) return;
+  if (pages_->currentWidget() == results_) return room_->print(printer);
+  Diagram light;
+  light.draw(document_.drawn());
   QPainter painter(&printer);
-  scene_->render(&painter, {}, scene_->drawn().adjusted(-30, -30, 30, 30));
+  light.paint_into(painter, QRectF(0, 0, printer.width(), printer.height()),
+                   printer.resolution() / 72.0);
 }
 
 }  // namespace nines::gui

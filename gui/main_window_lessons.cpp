@@ -4,7 +4,6 @@
 #include <QMessageBox>
 #include <QStatusBar>
 #include <QTabBar>
-#include <QToolBar>
 
 #include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
@@ -12,7 +11,7 @@
 namespace nines::gui {
 namespace {
 
-constexpr double kForAClass = 1.5;  ///< text, beside its usual size
+constexpr double kForAClass = 1.5;  ///< text, at least, beside its usual size
 
 }  // namespace
 
@@ -29,6 +28,7 @@ void MainWindow::connect_lessons() {
       this);
   connect(flow_, &LessonFlow::shows, this, [this](Deed deed) {
     if (deed == Deed::fail) return show_tray(Tray::playback);
+    results_->show_view(ResultsPage::View::summary);
     show_page(deed == Deed::run       ? Page::results
               : deed == Deed::compare ? Page::compare
                                       : Page::design);
@@ -37,6 +37,7 @@ void MainWindow::connect_lessons() {
     present(false);
     playback_->end();
     structure_->clear();
+    compare_->take_back();
     if (!before_lesson_.isEmpty()) open(before_lesson_);
     show_page(Page::lessons);
   });
@@ -50,7 +51,11 @@ void MainWindow::begin_lesson(const QString& path) {
 bool MainWindow::teach(const QString& path) {
   try {
     Lesson lesson = read_lesson(path);
-    if (!lesson_->active()) before_lesson_ = document_.path();
+    if (!lesson_->active()) {
+      before_lesson_ = document_.path();
+      compare_->put_aside();
+    }
+    show_page(Page::design);
     present(true);
     lesson_->begin(std::move(lesson));
   } catch (const std::exception& error) {
@@ -67,17 +72,31 @@ bool MainWindow::teach(const QString& path) {
 
 /// For a class or a meeting: what is looked at, large, and nothing else.
 void MainWindow::present(bool on) {
-  presenting_ = on;
   actions_["present"]->setChecked(on);
-  for (QWidget* widget : std::initializer_list<QWidget*>{palette_, side_, tools_, pages_->tabBar(),
-                                                         tray_->tabBar(), statusBar()}) {
+  // A result has pages of its own for that, on the whole screen.
+  const bool in_room = front_->currentWidget() == room_;
+  if (on ? !presenting_ && pages_->currentWidget() == results_ : in_room) {
+    if (on && !in_room) before_room_ = windowState();
+    front_->setCurrentWidget(on ? static_cast<QWidget*>(room_) : outer_);
+    menuBar()->setVisible(!on);
+    statusBar()->setVisible(!on);
+    setWindowState(on ? before_room_ | Qt::WindowFullScreen : before_room_);
+    room_->turn_to(0);
+    if (on) room_->setFocus();
+    return;
+  }
+  presenting_ = on;
+  for (QWidget* widget : std::initializer_list<QWidget*>{palette_, pages_->cornerWidget(),
+                                                         pages_->tabBar(), statusBar()}) {
     widget->setVisible(!on);
   }
-  tray_->setVisible(!on || playback_->active());
+  next_step_->set_resting(on || playback_->active());
   playback_->show_controls(!on);
+  results_->show_controls(!on);
+  compare_->show_controls(!on);
   scene_->clearSelection();
   set_text_size(text_size_);
-  if (on) show_tray(Tray::playback);
+  playback_->active() ? show_tray(Tray::playback) : close_tray();
   view_->fit();
 }
 
@@ -87,7 +106,11 @@ void MainWindow::set_text_size(int percent) {
   for (const auto& [name, made] : actions_) {
     if (name.startsWith("text-size-")) made->setChecked(made->data().toInt() == percent);
   }
-  set_text_scale(percent / 100.0 * (presenting_ ? kForAClass : 1.0));
+  set_text_scale(std::max(percent / 100.0, presenting_ ? kForAClass : 1.0));
+  for (QPushButton* const button : tray_buttons_) button->setFont(scaled_font(TypeSize::note));
+  tell_of_new_look(*this);
+  size_panels();
+  view_->refit();
   QFont font = editor_->font();
   font.setPixelSize(scaled(12));
   editor_->setFont(font);

@@ -1,37 +1,53 @@
 // What the main window tells as tables: problems, and the outline of all there is.
 #include <algorithm>
 
-#include "gui/look/icons.hpp"
 #include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
+#include "gui/results/figures_table.hpp"
 #include "topologies/document/document.hpp"
+
+#include <QHeaderView>
 
 namespace nines::gui {
 
 void MainWindow::show_problems() {
-  // What is not drawn yet is the next step, and no mistake.
-  told_ = document_.loaded().problems();
-  if (next_step(document_.shown()) != NextStep::none) {
-    std::erase_if(told_, [](const Diagnostic& d) { return d.unfinished; });
-  }
-  const bool empty = document_.text().find_first_not_of(" \n") == std::string::npos;
-  const auto count = empty ? 0 : static_cast<int>(told_.size());
-  tray_->setTabText(0, count == 0 ? tr("Problems") : tr("Problems (%1)").arg(count));
-  const Theme theme = theme_of(palette());
-  tray_->setTabIcon(0, count == 0 ? QIcon() : QIcon(icon_pixmap("problem", theme.bad, 16)));
-  problems_->setRowCount(count);
-  for (int i = 0; i < count; ++i) {
-    const Diagnostic& d = told_[static_cast<std::size_t>(i)];
-    const auto at = document_.loaded().source.position(d.place.begin);
-    const QStringList cells{QString::number(at.line), told(d.message), told(d.hint)};
-    for (int c = 0; c < 3; ++c) {
-      auto* item = new QTableWidgetItem(cells[c]);
-      item->setToolTip(cells[c]);
-      problems_->setItem(i, c, item);
+  const std::vector<Diagnostic>& all = found_.all();
+  problems_->setRowCount(static_cast<int>(all.size()));
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const int row = static_cast<int>(i);
+    const auto at = document_.loaded().source.position(all[i].place.begin);
+    problems_->setItem(row, 0, make_cell(QString::number(at.line)));
+    problems_->setItem(
+        row, 1,
+        make_cell(told(all[i].message) + (all[i].hint.empty() ? "" : "\n" + told(all[i].hint))));
+    constexpr std::size_t kMostButtons = 50;
+    if (found_.is_busy() || i >= kMostButtons) {
+      problems_->removeCellWidget(row, 2);
+      continue;
     }
+    QPushButton* const button = make_button(ButtonRole::link);
+    button->setText(found_.button_of(i).replace("&", "&&"));
+    connect(button, &QPushButton::clicked, this, [this, i] { found_.mend(i); });
+    problems_->setCellWidget(row, 2, button);
   }
-  problems_->setColumnWidth(0, 50);
-  problems_->setColumnWidth(1, 520);
+  problems_->resizeColumnToContents(0);
+  problems_->resizeColumnToContents(2);
+  problems_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+  show_status();
+}
+
+void MainWindow::show_problem(std::size_t problem) {
+  if (problem >= found_.all().size()) return;
+  const Place place = found_.all()[problem].place;
+  show_side(Side::text);
+  editor_->go_to(place);
+  const KeyPath path = path_at(document_.loaded().root, place.begin);
+  if (path.size() > 1) {
+    const QString name = (path[0] == "domains" ? "domain:" : "") + text(path[1]);
+    scene_->select({name});
+    sheet_->show_thing(name);
+  }
+  editor_->setFocus();
 }
 
 void MainWindow::show_outline() {
@@ -103,9 +119,9 @@ void MainWindow::show_outline() {
       outline_->setItem(static_cast<int>(i), c, item);
     }
   }
-  outline_->setColumnWidth(0, 110);
-  outline_->setColumnWidth(1, 150);
-  outline_->setColumnWidth(2, 330);
+  outline_->setColumnWidth(0, scaled(110));
+  outline_->setColumnWidth(1, scaled(150));
+  outline_->setColumnWidth(2, scaled(330));
 }
 
 }  // namespace nines::gui

@@ -155,23 +155,26 @@ add_dependencies(cli_tests nines)
 nines_test(coverage_tests LABEL long SOURCES studies/coverage_test.cpp LIBRARIES nines_studies)
 
 if(NINES_GUI)
-  nines_test(drawing_tests AT_ONCE LABEL gui SOURCES gui/drawing_test.cpp LIBRARIES nines_drawing)
-  add_library(nines_driver STATIC gui/driver.cpp)
+  nines_test(drawing_tests AT_ONCE LABEL gui SOURCES gui/building_test.cpp gui/drawing_test.cpp
+    gui/table_test.cpp LIBRARIES nines_drawing)
+  add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
   # The window for the scripts of figures/varied.
   add_executable(nines_driven gui/driven.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
-  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp gui/main.cpp gui/robust_test.cpp gui/run_test.cpp gui/shown_test.cpp)
+  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp
+    gui/look_test.cpp gui/main.cpp gui/meeting_test.cpp gui/robust_test.cpp gui/run_test.cpp gui/shown_test.cpp)
   target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui)
   # One process for each file of tests: a window takes longer to start than most of them to run.
-  foreach(name Draw Running Play Lessons Robust Words Charts Program Korean Classroom Shown EventLoop)
+  foreach(name Draw Running Play Lessons Robust Words Charts Program Korean Classroom Shown EventLoop
+      Look Meeting)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   endforeach()
-  # Plays in true time; measures time, so by itself.
-  set_tests_properties(gui.Running PROPERTIES LABELS "gui;clock" COST 100)
+  # These play in true time or simulate much, so not with sanitizers; the last measures time.
+  set_tests_properties(gui.Running gui.Look gui.Meeting PROPERTIES LABELS "gui;clock" COST 100)
   set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE)
 
   nines_test(report_tests LABEL reports SOURCES gui/report_test.cpp)
@@ -186,5 +189,5 @@ if(NINES_GUI)
   endif()
   # Takes the pictures of the documentation: see docs/pictures/shots.sh.
   add_executable(nines_shots gui/shots.cpp)
-  target_link_libraries(nines_shots PRIVATE nines_gui nines_quick Qt6::Test)
+  target_link_libraries(nines_shots PRIVATE nines_driver)
 endif()

@@ -4,69 +4,29 @@
 #include <functional>
 #include <map>
 
-#include <QGraphicsScene>
-#include <QGraphicsView>
 #include <QLineEdit>
-#include <QPushButton>
 
-#include "gui/canvas/items.hpp"
+#include "gui/diagram/diagram_view.hpp"
 #include "gui/document/document.hpp"
 
 namespace nines::gui {
 
-/// The drawing of a document, made anew whenever that changes.
-class CanvasScene final : public QGraphicsScene {
+/// The diagram of a document, made anew whenever that changes.
+class CanvasScene final : public Diagram {
   Q_OBJECT
  public:
   explicit CanvasScene(Document& document, QObject* parent = nullptr);
-  ~CanvasScene() override;
-
-  void set_theme(const Theme& theme);
-  const Theme& theme() const { return theme_; }
-
-  ComponentItem* component(const QString& name) const;
-  const std::map<QString, ComponentItem*>& components() const { return components_; }
-  const std::multimap<QString, EdgeItem*>& edges() const { return edges_; }
-  const std::map<QString, AreaItem*>& areas() const { return areas_; }
-
-  /// Names of what is selected: components, links, streams, groups, "domain:rack-a".
-  QStringList selected_names() const;
-  void select(const QStringList& names);
-  std::vector<ComponentItem*> selected_components() const;
-
-  /// Shows something on top of the drawing: SPOFs, states. Taken away by a change of the document.
-  void mark(const QString& name, const Mark& mark);
-  void set_traffic(const QString& link, double share, const QString& text);
-  void clear_marks();
-  QRectF drawn() const;
-
- Q_SIGNALS:
-  void names_selected(const QStringList& names);
-  /// The drawing was made anew: marks have to be set again.
-  void drawn_anew();
-
- protected:
-  void drawBackground(QPainter* painter, const QRectF& rect) override;
 
  private:
   void document_changed();
-  void rebuild();
-  void add_edges();
-  void add_areas();
   void show_problems();
-  void leaves(std::size_t group, std::vector<ComponentItem*>& out) const;
 
   Document& document_;
-  Theme theme_ = light_theme();
-  std::map<QString, ComponentItem*> components_;
-  std::multimap<QString, EdgeItem*> edges_;
-  std::map<QString, AreaItem*> areas_;
-  bool rebuilding_ = false;
   std::string drawing_;  ///< all that the drawing shows, as a text
 };
 
-/// The window onto it: zoom, pan, drop, keys and the tools.
-class CanvasView final : public QGraphicsView {
+/// The window onto it: drop, keys and the tools.
+class CanvasView final : public DiagramView {
   Q_OBJECT
  public:
   enum class Tool : unsigned char { select, link, stream };
@@ -79,16 +39,9 @@ class CanvasView final : public QGraphicsView {
   void set_read_only(bool read_only);
   bool read_only() const { return read_only_; }
 
-  void fit();
-  void zoom_by(double factor);
-  void show_thing(const QString& name);
-
   // What the menus do. Each is one command.
-  QString add(const QString& kind, QPointF at);
-  QString add_in_the_middle(const QString& kind);
-  /// What the drawing lacks before it can be run.
-  void do_next_step();
-  QPushButton* next_step_button() const { return next_; }
+  /// Without a place: where it belongs in a table, or in the middle of a free drawing.
+  QString add(const QString& kind, std::optional<QPointF> at = {});
   /// Types a name where it stands.
   void edit_name(const QString& name);
   void remove_selected();
@@ -99,7 +52,11 @@ class CanvasView final : public QGraphicsView {
   void select_everything();
   enum class Edge : unsigned char { left, right, top, bottom, row, column };
   void align(Edge edge);
+  /// The drawing becomes a table.
   void lay_out();
+  /// The parts get positions, and may stand anywhere from now on.
+  void place_freely();
+  void add_twin_of_selected();
   void group_selected(const QString& policy);
   void put_in_domain();
   void link_selected();
@@ -109,6 +66,7 @@ class CanvasView final : public QGraphicsView {
   static constexpr const char* kMime = "application/x-nines-kind";
   /// Before the name of a ready-made part, where else a kind stands.
   static constexpr const char* kPart = "part:";
+  static constexpr const char* kRack = "rack";
 
  Q_SIGNALS:
   void tool_changed();
@@ -117,7 +75,6 @@ class CanvasView final : public QGraphicsView {
   void say(const QString& text);
 
  protected:
-  void wheelEvent(QWheelEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
   void mousePressEvent(QMouseEvent* event) override;
   void mouseMoveEvent(QMouseEvent* event) override;
@@ -127,8 +84,7 @@ class CanvasView final : public QGraphicsView {
   void dragEnterEvent(QDragEnterEvent* event) override;
   void dragMoveEvent(QDragMoveEvent* event) override;
   void dropEvent(QDropEvent* event) override;
-  void resizeEvent(QResizeEvent* event) override;
-  void changeEvent(QEvent* event) override;
+  void drawForeground(QPainter* painter, const QRectF& rect) override;
 
  private:
   ComponentItem* component_at(QPoint position) const;
@@ -136,8 +92,14 @@ class CanvasView final : public QGraphicsView {
   QStringList ends_at(QPoint position) const;
   /// From a border a link is drawn without the tool.
   bool is_border(QPoint position) const;
-  QStringList add_part(const QString& part, QPointF at);
-  void show_next_step();
+  QString add_ready_made(const QString& part, std::optional<QPointF> at);
+  QString add_rack(std::optional<QPointF> at);
+  QString add_single(const QString& kind, std::optional<QPointF> at);
+  QPointF free_place();
+  /// The innermost group or domain at a place; null: none, or many that are folded.
+  const AreaItem* area_at(QPointF at, AreaItem::Kind kind) const;
+  /// Into the rack and the group where the selected parts were let go.
+  void settle_in_table(const ComponentItem& dragged, QPointF from);
   void begin_link(QPoint position);
   void end_link(QPoint position);
   std::map<std::string, Position> positions_of_selected() const;
@@ -153,15 +115,10 @@ class CanvasView final : public QGraphicsView {
   CanvasScene& scene_;
   Tool tool_ = Tool::select;
   bool read_only_ = false;
-  bool moved_by_user_ = false;
-  bool fitted_ = false;
   QStringList connecting_;
-  QPushButton* next_;
   QLineEdit* name_field_ = nullptr;
   QGraphicsLineItem* rubber_ = nullptr;
-  QPoint pan_from_;
   QPoint pressed_at_;
-  bool panning_ = false;
   std::map<QString, QPointF> before_drag_;
 
  Q_SIGNALS:

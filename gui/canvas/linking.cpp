@@ -1,10 +1,8 @@
-// Linking by hand, and the way from a first part to a design that can be run.
+// Linking by hand, and services of what is selected.
 #include <algorithm>
-#include <cmath>
 #include <set>
 #include <utility>
 
-#include <QFile>
 #include <QGraphicsLineItem>
 
 #include "gui/canvas/canvas.hpp"
@@ -51,7 +49,8 @@ void CanvasView::service_from_selected() {
       through.push_back(utf8(name));
     }
   }
-  // Without a selection: from the first client through all groups, from left to right.
+  // Without a selection: from the first client through all groups, from left to right, or
+  // from top to bottom in a table.
   if (from.empty()) {
     for (const TopologyComponent& c : topology.components) {
       if (from.empty() && c.is(Part::client)) from = c.name;
@@ -71,7 +70,8 @@ void CanvasView::service_from_selected() {
   }
   std::sort(through.begin(), through.end(), [&](const std::string& a, const std::string& b) {
     const auto left = [&](const std::string& n) {
-      return scene_.areas().at(QString::fromStdString(n))->sceneBoundingRect().left();
+      const QRectF& box = scene_.areas().at(QString::fromStdString(n))->box();
+      return std::pair(box.left(), box.top());
     };
     return left(a) < left(b);
   });
@@ -121,8 +121,11 @@ void CanvasView::join_copies(const QStringList& linked) {
 }
 
 QStringList CanvasView::ends_at(QPoint position) const {
-  if (const ComponentItem* component = component_at(position)) return {component->name()};
   QStringList names;
+  if (const ComponentItem* component = component_at(position)) {
+    for (const ComponentItem* part : component->parts()) names << part->name();
+    return names;
+  }
   for (const QGraphicsItem* item : items(position)) {
     const auto* area = qgraphicsitem_cast<const AreaItem*>(item);
     if (area == nullptr || area->kind() != AreaItem::Kind::group) continue;
@@ -155,74 +158,6 @@ void CanvasView::end_link(QPoint position) {
   const QStringList from = std::exchange(connecting_, {});
   const QStringList to = ends_at(position);
   if (!to.isEmpty() && to != from) connect_to(from, to);
-}
-
-/// Selected with its group, so that a name can be typed at once.
-QStringList CanvasView::add_part(const QString& part, QPointF at) {
-  QFile file(":/canvas/parts/" + part + ".yaml");
-  if (!file.open(QIODevice::ReadOnly)) return {};
-  const std::string text = file.readAll().toStdString();
-  const Position by{std::round(at.x() / kStep) * kStep, std::round(at.y() / kStep) * kStep};
-  QStringList names;
-  add_parts(tr("Add %1").arg(part), [&](DocumentEdit& edit) {
-    for (const std::string& name : nines::paste(edit, text, by)) {
-      names << QString::fromStdString(name);
-    }
-    return !names.isEmpty();
-  });
-  scene_.select(names);
-  return names;
-}
-
-void CanvasView::show_next_step() {
-  const NextStep step = read_only_ ? NextStep::none : next_step(document_.shown());
-  next_->setVisible(step != NextStep::none);
-  const auto words = [&] {
-    switch (step) {
-      case NextStep::none:
-        return QString();
-      case NextStep::client:
-        return tr("Next: who asks? Add users");
-      case NextStep::part:
-        return tr("Next: who serves them? Drag a part here");
-      case NextStep::group:
-        return tr("Next: who serves? Group the servers");
-      case NextStep::service:
-        return tr("Next: say who uses it. Add a service");
-      case NextStep::failures:
-        break;
-    }
-    return tr("Nothing here can fail. Add the usual failures");
-  };
-  next_->setText(words());
-  next_->setAccessibleName(tr("Next step"));
-  next_->adjustSize();
-  next_->move((width() - next_->width()) / 2, 10);
-}
-
-void CanvasView::do_next_step() {
-  const QRectF drawn = scene_.drawn();
-  switch (next_step(document_.shown())) {
-    case NextStep::none:
-    case NextStep::part:
-      return;
-    case NextStep::client:
-      add("client", {drawn.left() - kItemWidth, drawn.center().y()});
-      return;
-    case NextStep::group:
-      select_everything();
-      group_selected("active_active");
-      return;
-    case NextStep::service:
-      scene_.clearSelection();
-      service_from_selected();
-      return;
-    case NextStep::failures:
-      document_.change(tr("Add the usual failures"), [&](DocumentEdit& edit) {
-        return add_usual_failures(edit, document_.shown());
-      });
-      return;
-  }
 }
 
 }  // namespace nines::gui

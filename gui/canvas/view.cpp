@@ -4,23 +4,16 @@
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QDragEnterEvent>
-#include <QFile>
 #include <QGraphicsLineItem>
 #include <QGuiApplication>
-#include <QMenu>
 #include <QMimeData>
-#include <QScrollBar>
-#include <QWheelEvent>
+#include <QStyleOptionGraphicsItem>
 
 #include "gui/canvas/canvas.hpp"
 #include "gui/look/words.hpp"
 
 namespace nines::gui {
 namespace {
-
-constexpr double kLeastZoom = 0.08;
-constexpr double kMostZoom = 4.0;
-constexpr double kMostFitted = 1.25;
 
 QString name_of(const QGraphicsItem* item) {
   if (const auto* c = qgraphicsitem_cast<const ComponentItem*>(item)) return c->name();
@@ -32,30 +25,12 @@ QString name_of(const QGraphicsItem* item) {
 }  // namespace
 
 CanvasView::CanvasView(Document& document, CanvasScene& scene, QWidget* parent)
-    : QGraphicsView(&scene, parent), document_(document), scene_(scene) {
-  setRenderHint(QPainter::Antialiasing);
+    : DiagramView(scene, parent), document_(document), scene_(scene) {
   setDragMode(QGraphicsView::RubberBandDrag);
-  setTransformationAnchor(QGraphicsView::AnchorUnderMouse);
-  setResizeAnchor(QGraphicsView::AnchorViewCenter);
-  setViewportUpdateMode(QGraphicsView::SmartViewportUpdate);
-  setCacheMode(QGraphicsView::CacheBackground);
-  setOptimizationFlags(QGraphicsView::DontSavePainterState |
-                       QGraphicsView::DontAdjustForAntialiasing);
-  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   setAcceptDrops(true);
-  setFrameShape(QFrame::NoFrame);
   setFocusPolicy(Qt::StrongFocus);
   setObjectName("canvas");
-  next_ = new QPushButton(this);
-  next_->setObjectName("next-step");
-  next_->hide();
-  connect(next_, &QPushButton::clicked, this, &CanvasView::do_next_step);
-  connect(&document_, &Document::changed, this, &CanvasView::show_next_step);
-  connect(&document_, &Document::opened, this, [this] {
-    fitted_ = false;
-    fit();
-  });
+  connect(&document_, &Document::opened, this, &CanvasView::fit);
   connect(&scene_, &CanvasScene::drawn_anew, this, [this] {
     rubber_ = nullptr;  // it went with the drawing
     connecting_.clear();
@@ -89,86 +64,28 @@ void CanvasView::set_read_only(bool read_only) {
   }
 }
 
-// ---- Looking ---------------------------------------------------------------------------------
-
-void CanvasView::fit() {
-  const QRectF box = scene_.drawn();
-  if (box.isEmpty()) {
-    resetTransform();
-    return;
+/// An empty canvas sketches what comes first.
+void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
+  if (!scene_.components().empty() || !scene_.areas().empty()) return;
+  const Theme& theme = scene_.theme();
+  painter->save();
+  painter->translate(mapToScene(viewport()->rect().center()));
+  const double size = std::min(text_scale(), viewport()->height() / 170.0) / zoom();
+  painter->scale(size, size);
+  painter->setPen(QPen(theme.edge, 1, Qt::DashLine));
+  painter->drawLine(0, -20, 0, 20);
+  const QStyleOptionGraphicsItem plain;
+  for (const bool is_server : {false, true}) {
+    ComponentItem sketch(is_server ? tr("server") : tr("users"), {}, is_server ? "node" : "client",
+                         kCardWidth, &theme);
+    sketch.set_mark({Mark::Look::absent});
+    painter->translate(0, is_server ? 96 : -48);
+    sketch.paint(painter, &plain, nullptr);
   }
-  fitInView(box.adjusted(-24, -24, 24, 24), Qt::KeepAspectRatio);
-  const double most = kMostFitted * scaled(100) / 100.0;
-  if (transform().m11() <= most) return;
-  setTransform(QTransform::fromScale(most, most));
-  centerOn(box.center());  // not where the mouse is
-}
-
-void CanvasView::resizeEvent(QResizeEvent* event) {
-  QGraphicsView::resizeEvent(event);
-  // Until somebody has looked closer, all of it is shown.
-  if (!fitted_) fit();
-  show_next_step();
-}
-
-void CanvasView::zoom_by(double factor) {
-  const double zoom = std::clamp(transform().m11() * factor, kLeastZoom, kMostZoom);
-  const double by = zoom / transform().m11();
-  fitted_ = true;
-  scale(by, by);
-}
-
-void CanvasView::wheelEvent(QWheelEvent* event) {
-  if (event->modifiers() & (Qt::ShiftModifier | Qt::AltModifier)) {
-    QGraphicsView::wheelEvent(event);
-    return;
-  }
-  zoom_by(std::pow(1.0015, event->angleDelta().y()));
-  event->accept();
-}
-
-void CanvasView::show_thing(const QString& name) {
-  scene_.select({name});
-  const QList<QGraphicsItem*> items = scene_.selectedItems();
-  if (!items.isEmpty()) ensureVisible(items.front(), 60, 60);
+  painter->restore();
 }
 
 // ---- Changing --------------------------------------------------------------------------------
-
-QString CanvasView::add(const QString& kind, QPointF at) {
-  if (read_only_) return {};
-  if (kind.startsWith(kPart)) return add_part(kind.mid(5), at).value(0);
-  QString stem = kind;
-  stem.replace("load_balancer", "lb");
-  if (kind == "client") stem = "users";
-  const bool first_client = kind == "client" && !written_at(document_.loaded().root, "users");
-  const std::string name = first_client ? "users" : free_name(document_.loaded().root, utf8(stem));
-  const Position position{std::round(at.x() / kStep) * kStep, std::round(at.y() / kStep) * kStep};
-  const bool done =
-      add_parts(tr("Add %1").arg(QString::fromStdString(name)), [&](DocumentEdit& edit) {
-        return add_component(edit, name, "{kind: " + utf8(kind) + "}", position);
-      });
-  if (!done) {
-    Q_EMIT say(tr("The text is no YAML: mend it first."));
-    return {};
-  }
-  scene_.select({QString::fromStdString(name)});
-  return QString::fromStdString(name);
-}
-
-QString CanvasView::add_in_the_middle(const QString& kind) {
-  QPointF at = mapToScene(viewport()->rect().center());
-  // Not on top of another.
-  for (bool moved = true; moved;) {
-    moved = false;
-    for (const auto& [name, item] : scene_.components()) {
-      if (QLineF(item->pos(), at).length() > 60) continue;
-      at += QPointF(kItemWidth + 30, 0);
-      moved = true;
-    }
-  }
-  return add(kind, at);
-}
 
 void CanvasView::remove_selected() {
   if (read_only_) return;
@@ -244,6 +161,7 @@ void CanvasView::select_everything() {
 /// move.
 std::map<std::string, Position> CanvasView::laid_out() const {
   std::map<std::string, Position> at;
+  if (scene_.is_table()) return at;
   const std::map<std::string, Position> known = written_positions(document_.loaded().root);
   for (const auto& [name, item] : scene_.components()) {
     if (known.count(utf8(name)) == 0) at[utf8(name)] = {item->pos().x(), item->pos().y()};
@@ -273,6 +191,10 @@ void CanvasView::keep_positions(const QString& what, const QString& merge) {
 
 void CanvasView::align(Edge edge) {
   if (read_only_) return;
+  if (scene_.is_table()) {
+    Q_EMIT say(tr("A table aligns its parts by itself. Draw, Place parts freely ends that."));
+    return;
+  }
   const std::vector<ComponentItem*> items = scene_.selected_components();
   if (items.size() < 2) return;
   const bool across = edge == Edge::left || edge == Edge::right || edge == Edge::column;
@@ -292,7 +214,7 @@ void CanvasView::align(Edge edge) {
     std::sort(order.begin(), order.end(),
               [&](const auto* a, const auto* b) { return along(a) < along(b); });
     const double first = along(order.front());
-    const double least = across ? kItemHeight + 30 : kItemWidth + 30;
+    const double least = across ? kCardHeight + 50 : kCardWidth + 20;
     const double by =
         std::max(least, (along(order.back()) - first) / static_cast<double>(order.size() - 1));
     for (std::size_t i = 0; i < order.size(); ++i) {
@@ -309,9 +231,17 @@ void CanvasView::align(Edge edge) {
 
 void CanvasView::lay_out() {
   if (read_only_) return;
-  const std::map<std::string, Position> at = automatic_positions(document_.shown());
-  document_.change(tr("Lay out"), [&](DocumentEdit& edit) { return place(edit, at); });
-  fitted_ = false;
+  document_.change(tr("Lay out"), [](DocumentEdit& edit) {
+    return edit.find({"layout"}) == nullptr || edit.erase({"layout"});
+  });
+  fit();
+}
+
+void CanvasView::place_freely() {
+  if (read_only_ || !scene_.is_table()) return;
+  document_.change(tr("Place parts freely"), [&](DocumentEdit& edit) {
+    return place(edit, positions_in_table(document_.shown()));
+  });
   fit();
 }
 
@@ -336,27 +266,6 @@ void CanvasView::group_selected(const QString& policy) {
   scene_.select({QString::fromStdString(name)});
 }
 
-void CanvasView::put_in_domain() {
-  if (read_only_) return;
-  std::vector<std::string> members;
-  for (const ComponentItem* item : scene_.selected_components()) {
-    if (item->kind() != "client") members.push_back(utf8(item->name()));
-  }
-  if (members.empty()) {
-    Q_EMIT say(tr("Select what is to be in the domain first."));
-    return;
-  }
-  const std::string name = free_name(document_.loaded().root, "rack");
-  document_.change(tr("Put into domain %1").arg(QString::fromStdString(name)),
-                   [&](DocumentEdit& edit) { return add_domain(edit, name, members); });
-  scene_.select({QString::fromStdString("domain:" + name)});
-}
-
-void CanvasView::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) show_next_step();
-  QGraphicsView::changeEvent(event);
-}
-
 void CanvasView::edit_name(const QString& name) {
   const ComponentItem* const item = scene_.component(name);
   const auto area = scene_.areas().find(name);
@@ -366,7 +275,7 @@ void CanvasView::edit_name(const QString& name) {
   }
   delete name_field_;
   const QRectF box =
-      item != nullptr ? item->sceneBoundingRect() : area->second->sceneBoundingRect();
+      item != nullptr ? item->box().translated(item->pos()) : area->second->title_box();
   QString plain = name;
   plain.remove("domain:");
   name_field_ = new QLineEdit(plain, viewport());
@@ -375,9 +284,7 @@ void CanvasView::edit_name(const QString& name) {
   name_field_->setAlignment(Qt::AlignCenter);
   name_field_->resize(std::max(scaled(120), name_field_->sizeHint().width() / 2),
                       name_field_->sizeHint().height());
-  const QPoint at =
-      mapFromScene(item != nullptr ? box.center() : QPointF(box.center().x(), box.top()));
-  name_field_->move(at.x() - name_field_->width() / 2, at.y());
+  name_field_->move(mapFromScene(box.center()) - name_field_->rect().center());
   name_field_->selectAll();
   name_field_->show();
   name_field_->setFocus();
@@ -404,7 +311,7 @@ ComponentItem* CanvasView::component_at(QPoint position) const {
 void CanvasView::keyPressEvent(QKeyEvent* event) {
   const auto nudge = [&](double x, double y) {
     const std::vector<ComponentItem*> items = scene_.selected_components();
-    if (items.empty() || read_only_) return false;
+    if (items.empty() || read_only_ || scene_.is_table()) return false;
     for (ComponentItem* item : items) item->moveBy(x, y);
     keep_positions(tr("Move"), "nudge");
     return true;
@@ -442,18 +349,12 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
 }
 
 void CanvasView::mousePressEvent(QMouseEvent* event) {
-  if (event->button() == Qt::MiddleButton ||
-      (event->button() == Qt::LeftButton && event->modifiers() & Qt::AltModifier)) {
-    panning_ = true;
-    pan_from_ = event->pos();
-    viewport()->setCursor(Qt::ClosedHandCursor);
-    return;
-  }
+  if (pans(*event)) return DiagramView::mousePressEvent(event);
+  pressed_at_ = event->pos();
   if (tool_ != Tool::select && event->button() == Qt::LeftButton && !read_only_) {
     begin_link(event->pos());
     return;
   }
-  pressed_at_ = event->pos();
   const bool plain = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
   if (plain && !read_only_ && is_border(event->pos())) {
     // Selected by a click; by a drag a link begins here.
@@ -464,44 +365,37 @@ void CanvasView::mousePressEvent(QMouseEvent* event) {
   }
   before_drag_.clear();
   for (const auto& [name, item] : scene_.components()) before_drag_[name] = item->pos();
-  QGraphicsView::mousePressEvent(event);
+  DiagramView::mousePressEvent(event);
 }
 
 void CanvasView::mouseMoveEvent(QMouseEvent* event) {
-  if (panning_) {
-    const QPoint by = event->pos() - pan_from_;
-    pan_from_ = event->pos();
-    fitted_ = true;
-    horizontalScrollBar()->setValue(horizontalScrollBar()->value() - by.x());
-    verticalScrollBar()->setValue(verticalScrollBar()->value() - by.y());
-    return;
-  }
   if (rubber_ != nullptr) {
     rubber_->setLine(QLineF(rubber_->line().p1(), mapToScene(event->pos())));
     return;
   }
-  QGraphicsView::mouseMoveEvent(event);
+  DiagramView::mouseMoveEvent(event);
 }
 
 void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
-  if (panning_) {
-    panning_ = false;
-    viewport()->setCursor(tool_ == Tool::select ? Qt::ArrowCursor : Qt::CrossCursor);
-    return;
-  }
+  if (is_panning()) return DiagramView::mouseReleaseEvent(event);
+  const bool still = (event->pos() - pressed_at_).manhattanLength() < 4;
   if (rubber_ != nullptr) {
     end_link(event->pos());
+    if (still) toggle_at(event->pos());
     return;
   }
-  QGraphicsView::mouseReleaseEvent(event);
+  const auto* const dragged = qgraphicsitem_cast<ComponentItem*>(scene_.mouseGrabberItem());
+  QGraphicsView::mouseReleaseEvent(event);  // NOLINT(bugprone-parent-virtual-call)
   if (event->button() != Qt::LeftButton) return;
+  if (still && event->modifiers() == Qt::NoModifier && toggle_at(event->pos())) return;
   if (read_only_) {
     // A click asks what to do with it.
     const QString name = name_of(itemAt(event->pos()));
-    const bool still = (event->pos() - pressed_at_).manhattanLength() < 4;
-    if (still && !name.isEmpty()) {
-      Q_EMIT clicked_to_look(name, event->globalPosition().toPoint());
-    }
+    if (still && !name.isEmpty()) Q_EMIT clicked_to_look(name, event->globalPosition().toPoint());
+    return;
+  }
+  if (scene_.is_table()) {
+    if (dragged != nullptr) settle_in_table(*dragged, before_drag_[dragged->name()]);
     return;
   }
   bool moved = false;
@@ -516,9 +410,10 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   if (moved) keep_positions(tr("Move"));
 }
 
-void CanvasView::mouseDoubleClickEvent(QMouseEvent*) {
+void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
   const QStringList names = scene_.selected_names();
-  if (!read_only_ && names.size() == 1) edit_name(names.front());
+  !read_only_&& names.size() == 1 ? edit_name(names.front())
+                                  : DiagramView::mouseDoubleClickEvent(event);
 }
 
 void CanvasView::contextMenuEvent(QContextMenuEvent* event) {
@@ -546,7 +441,7 @@ void CanvasView::dropEvent(QDropEvent* event) {
   if (!event->mimeData()->hasFormat(kMime) || read_only_) return;
   const QString kind = QString::fromUtf8(event->mimeData()->data(kMime));
   event->acceptProposedAction();
-  fitted_ = true;
+  if (!scene_.is_table()) keep_view();
   add(kind, mapToScene(event->position().toPoint()));
   setFocus();
 }

@@ -168,7 +168,7 @@ class Overlay final : public QGraphicsObject {
     const QRectF plot = chart_.plotArea();
     painter.setPen(QPen(theme_.of(rule.role), 1.5, Qt::DashLine));
     QFont font = painter.font();
-    font.setPixelSize(scaled(11));
+    font.setPixelSize(scaled(12));
     painter.setFont(font);
     const QString name = text(rule.name);
     const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
@@ -260,12 +260,12 @@ QCategoryAxis* make_axis(const Axis& axis, Range range, const Theme& theme) {
   out->setTitleBrush(theme.faint);
   out->setLabelsColor(theme.faint);
   QFont font = out->labelsFont();
-  font.setPixelSize(scaled(11));
+  font.setPixelSize(scaled(12));
   out->setLabelsFont(font);
   font.setBold(false);
   out->setTitleFont(font);
   out->setLinePen(QPen(theme.line));
-  out->setGridLinePen(QPen(theme.grid));
+  out->setGridLinePen(QPen(theme.place));
   out->setGridLineVisible(axis.categories.empty());
   out->setTruncateLabels(false);
   return out;

@@ -38,22 +38,24 @@ class TextChange final : public QUndoCommand {
     constexpr qint64 kPause_ms = 1500;
     if (next.done_ms_ - done_ms_ > kPause_ms) return false;
     if (merge_ == kTyping) {
-      // One word after the other; a blank or a new line begins another command.
-      const bool goes_on = next.removed_.empty() && next.at_ == at_ + added_.size();
-      if (!goes_on || next.added_.find_first_of(" \n") != std::string::npos) return false;
-      added_ += next.added_;
-    } else {
-      // From before this to after that: both are known, since that has just been done.
-      const std::string after = document_.text();
-      std::string between = after;
-      between.replace(next.at_, next.added_.size(), next.removed_);
-      between.replace(at_, added_.size(), removed_);
-      const TextChange both(document_, text(), between, after, merge_);
-      at_ = both.at_;
-      removed_ = both.removed_;
-      added_ = both.added_;
-      setObsolete(removed_ == added_);
+      // One word after the other; a blank or a new line begins another command. Letters that are
+      // deleted one after the other come back together.
+      const bool goes_on = next.removed_.empty() && next.at_ == at_ + added_.size() &&
+                           !added_.empty() && next.added_.find_first_of(" \n") == std::string::npos;
+      const bool deletes_on = added_.empty() && next.added_.empty() && next.at_ <= at_ + 1 &&
+                              next.at_ + next.removed_.size() + 1 >= at_;
+      if (!goes_on && !deletes_on) return false;
     }
+    // From before this to after that: both are known, since that has just been done.
+    const std::string after = document_.text();
+    std::string between = after;
+    between.replace(next.at_, next.added_.size(), next.removed_);
+    between.replace(at_, added_.size(), removed_);
+    const TextChange both(document_, text(), between, after, merge_);
+    at_ = both.at_;
+    removed_ = both.removed_;
+    added_ = both.added_;
+    setObsolete(removed_ == added_);
     done_ms_ = next.done_ms_;
     return true;
   }
@@ -94,6 +96,7 @@ QString Document::name() const {
 
 void Document::put(std::string text, const QString& path, const QString& name, bool taken,
                    Loaded* read) {
+  Q_EMIT opening();
   path_ = path;
   on_disk_ = fingerprint();
   name_ = name;

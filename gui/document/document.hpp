@@ -39,6 +39,7 @@ class Document final : public QObject {
   /// What there is to draw: of the text or, where that is no YAML at all, of the last that was.
   const Topology& shown() const { return *shown_; }
   const std::map<std::string, Position>& positions() const { return positions_; }
+  Drawn drawn() const { return {shown_, positions_, loaded_.never_reached}; }
   /// False while the text is no YAML: then only the text can be edited.
   bool can_be_drawn() const { return readable_; }
   /// The topology, if nothing is wrong with it.
@@ -62,6 +63,8 @@ class Document final : public QObject {
   /// The text is another, and everything that follows from it.
   void changed();
   void path_changed();
+  /// Another document is about to come.
+  void opening();
   /// Another document is here.
   void opened();
   /// A change that the text as it is written does not allow.

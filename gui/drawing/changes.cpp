@@ -145,13 +145,6 @@ bool split(DocumentEdit& edit, const WrittenAt& at, const std::vector<std::strin
   return done;
 }
 
-/// What the text says now, as far as it can be made out.
-Topology topology_of(const DocumentEdit& edit) {
-  Loaded loaded = load_topology({}, edit.text(), {});
-  if (loaded.topology) return *std::move(loaded.topology);
-  return loaded.draft ? *std::move(loaded.draft) : Topology{};
-}
-
 bool is_of_set(const WrittenAt& at) {
   return at.section == "links" && at.of > 1 && at.key.find('[') == std::string::npos;
 }
@@ -189,6 +182,12 @@ bool write_links(DocumentEdit& edit, const std::string& key, const LinksOfSet& l
 }
 
 }  // namespace
+
+Topology topology_of(const DocumentEdit& edit) {
+  Loaded loaded = load_topology({}, edit.text(), {});
+  if (loaded.topology) return *std::move(loaded.topology);
+  return loaded.draft ? *std::move(loaded.draft) : Topology{};
+}
 
 std::optional<WrittenAt> written_at(const Node& root, const std::string& name) {
   const bool domain = name.starts_with("domain:");
@@ -240,7 +239,8 @@ bool add_component(DocumentEdit& edit, const std::string& name, const std::strin
   if (edit.text().find_first_not_of(" \n") == std::string::npos && !edit.set({"nines"}, "1")) {
     return false;
   }
-  return edit.set({"components", name}, value) && place(edit, {{name, at}});
+  return edit.set({"components", name}, value) &&
+         (written_positions(edit.root()).empty() || place(edit, {{name, at}}));
 }
 
 bool place(DocumentEdit& edit, const std::map<std::string, Position>& at) {
@@ -629,36 +629,6 @@ std::vector<std::string> paste(DocumentEdit& edit, const std::string& what, cons
     }
   }
   return names;
-}
-
-NextStep next_step(const Topology& shown) {
-  bool client = false;
-  bool other = false;
-  bool fails = !shown.faults.empty();
-  for (const TopologyComponent& c : shown.components) {
-    client = client || c.is(Part::client);
-    other = other || (c.in_graph() && !c.is(Part::client));
-    fails = fails || (c.settings && !c.settings->table("failures").empty());
-  }
-  if (!client && !other) return NextStep::none;
-  if (!client) return NextStep::client;
-  if (!other) return NextStep::part;
-  if (shown.groups.empty()) return NextStep::group;
-  if (shown.services.empty()) return NextStep::service;
-  return fails ? NextStep::none : NextStep::failures;
-}
-
-bool add_usual_failures(DocumentEdit& edit, const Topology& shown) {
-  std::set<std::string> keys;
-  for (const TopologyComponent& c : shown.components) {
-    const std::optional<WrittenAt> at = written_at(edit.root(), c.name);
-    if (at && at->section == "components" && !c.is(Part::client)) keys.insert(at->key);
-  }
-  for (const std::string& key : keys) {
-    edit.set({"components", key, "failures"},
-             "{software: {mttf: 60d, mttr: 5min}, hardware: {effect: silent, mttf: 4y, mttr: 8h}}");
-  }
-  return !keys.empty();
 }
 
 KeyPath path_at(const Node& root, std::uint32_t offset) {

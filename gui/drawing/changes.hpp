@@ -22,12 +22,17 @@ struct WrittenAt {
 /// `name` of a domain: "domain:rack-a" or "rack-a".
 std::optional<WrittenAt> written_at(const Node& root, const std::string& name);
 
+/// What the text says now, as far as it can be made out.
+Topology topology_of(const DocumentEdit& edit);
+
 /// "node-3": the first name of that stem that nothing is called yet.
 std::string free_name(const Node& root, const std::string& stem);
 /// Why a thing cannot be called so: "'web 1' has a blank". Empty: it can.
 std::string why_no_name(const Node& root, const std::string& name);
 
 /// Each returns false, and has changed nothing, where the document does not allow it.
+
+/// A table has no positions: `at` counts only in a document that has some.
 bool add_component(DocumentEdit& edit, const std::string& name, const std::string& value,
                    const Position& at);
 bool place(DocumentEdit& edit, const std::map<std::string, Position>& at);
@@ -58,12 +63,6 @@ std::string copied(DocumentEdit edit, const std::vector<std::string>& names,
 /// the names of the components. Where they would lie on others they are moved farther.
 std::vector<std::string> paste(DocumentEdit& edit, const std::string& what,
                                const Position& by = {40.0, 40.0});
-
-/// What a drawing lacks before it can be run; none: nothing, or it is empty.
-enum class NextStep : unsigned char { none, client, part, group, service, failures };
-NextStep next_step(const Topology& shown);
-/// Software and hardware that fail as often as is usual, for each component that may.
-bool add_usual_failures(DocumentEdit& edit, const Topology& shown);
 
 /// To what a place in the text belongs: the keys around it, from the top.
 KeyPath path_at(const Node& root, std::uint32_t offset);

@@ -1,7 +1,8 @@
-// Where the front end draws each component: what the document says, and a layout where it does not.
+// Where the front end draws the components of a document that gives them positions.
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 
 #include "topologies/document/topology.hpp"
@@ -18,14 +19,19 @@ struct Position {
 /// By component, what stands under `layout`.
 std::map<std::string, Position> written_positions(const Node& root);
 
-/// Positions for all components but links, streams and domains: those written, and for the others a
-/// layout by Graphviz ("dot", left to right); where some are written, the others are put in rows
-/// below. Not from two threads at a time: Graphviz has a state of its own.
+/// Positions for all components but links, streams and domains: those written, and the others in
+/// rows below. None if none is written: the drawing is a table then.
 std::map<std::string, Position> positions_of(const Topology& topology, const Node& root);
 
-/// The layout alone, whatever is written; of more than 150 components the members of each domain
-/// stand together in a square.
-std::map<std::string, Position> automatic_positions(const Topology& topology);
+/// Positions that look like the table, to begin a free drawing with.
+std::map<std::string, Position> positions_in_table(const Topology& topology);
+
+/// What a diagram is made from.
+struct Drawn {
+  std::shared_ptr<const Topology> topology = std::make_shared<const Topology>();
+  std::map<std::string, Position> positions = {};  ///< none: a table
+  std::vector<std::size_t> never_reached = {};     ///< copies that no write gets to
+};
 
 /// "[120, 80]"
 std::string written(const Position& position);

@@ -185,13 +185,16 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
   title_ = new QLabel;
   title_->setTextFormat(Qt::RichText);
-  title_->setMargin(6);
+  title_->setMargin(kSpace);
+  title_->setWordWrap(true);
   tree_ = new QTreeWidget;
   tree_->setColumnCount(2);
   tree_->setObjectName("properties");
   tree_->setRootIsDecorated(true);
+  tree_->setIndentation(12);
   tree_->setUniformRowHeights(true);
   tree_->setAlternatingRowColors(true);
+  tree_->setFrameShape(QFrame::NoFrame);
   tree_->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed |
                          QAbstractItemView::AnyKeyPressed);
   tree_->setSelectionBehavior(QAbstractItemView::SelectItems);
@@ -452,7 +455,7 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const Record& record, cons
         entry->setExpanded(true);
       }
       QTreeWidgetItem* add =
-          add_row(row, tr("+ add %1").arg(text(p.record->name)), {own, &p, p.record.get()});
+          add_row(row, tr("+ add %1").arg(told(p.record->name)), {own, &p, p.record.get()});
       add->setForeground(0, theme.accent);
       row->setText(1, names.empty() ? QString() : QString::number(names.size()));
       row->setExpanded(!names.empty());
@@ -532,7 +535,7 @@ void PropertySheet::rebuild() {
     if (best->text(1).isEmpty()) best->setText(1, told(d.message));
   }
   tree_->resizeColumnToContents(0);
-  tree_->setColumnWidth(0, std::clamp(tree_->columnWidth(0), 110, 190));
+  tree_->setColumnWidth(0, std::clamp(tree_->columnWidth(0), scaled(110), scaled(150)));
   QTreeWidgetItem* back = nullptr;
   for (int i = 0; i < current.size(); ++i) {
     QTreeWidgetItem* next = nullptr;
@@ -604,12 +607,12 @@ void PropertySheet::write(const KeyPath& path, Type type, const QString& value) 
 void PropertySheet::add_entry(QTreeWidgetItem* row) {
   const At where = at(row);
   if (where.parameter->type == Type::list) {
-    change(tr("Add %1").arg(text(where.adds_to->name)), where.path,
+    change(tr("Add %1").arg(told(where.adds_to->name)), where.path,
            [](DocumentEdit& edit, const KeyPath& own) { return edit.append(own, "{}"); });
     return;
   }
   bool yes = false;
-  const QString name = QInputDialog::getText(this, tr("Add %1").arg(text(where.adds_to->name)),
+  const QString name = QInputDialog::getText(this, tr("Add %1").arg(told(where.adds_to->name)),
                                              tr("Its name:"), QLineEdit::Normal, {}, &yes)
                            .trimmed();
   if (!yes || name.isEmpty()) return;

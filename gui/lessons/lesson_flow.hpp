@@ -6,10 +6,10 @@
 
 #include <QObject>
 
+#include "gui/compare/compare_page.hpp"
 #include "gui/lessons/lesson_panel.hpp"
 #include "gui/playback/playback_panel.hpp"
-#include "gui/work/compare_page.hpp"
-#include "gui/work/results_page.hpp"
+#include "gui/results/results_page.hpp"
 #include "gui/work/structure_panel.hpp"
 
 namespace nines::gui {

@@ -5,7 +5,7 @@
 #include <QHBoxLayout>
 #include <QTextBlock>
 
-#include "gui/look/theme.hpp"
+#include "gui/look/style.hpp"
 #include "gui/look/words.hpp"
 
 namespace nines::gui {
@@ -33,15 +33,14 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   verdict_->setWordWrap(true);
   verdict_->setFont(bold);
   question_layout->addWidget(verdict_);
-  do_ = new QPushButton;
-  do_->setObjectName("deed");
+  do_ = make_button(ButtonRole::main, "deed");
   back_ = new QPushButton;
   back_->setObjectName("previous");
   next_ = new QPushButton;
   next_->setObjectName("next");
-  end_ = new QPushButton;
-  end_->setObjectName("end-lesson");
+  end_ = make_button(ButtonRole::link, "end-lesson");
   auto* layout = new QVBoxLayout(this);
+  layout->setContentsMargins(2 * kSpace, 2 * kSpace, 2 * kSpace, 2 * kSpace);
   layout->addWidget(title_);
   layout->addWidget(text_, 1);
   layout->addWidget(question_);
@@ -80,6 +79,7 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
 
 void LessonPanel::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) texts_.again();
+  if (event->type() == QEvent::PaletteChange && active()) show_step();
   QWidget::changeEvent(event);
 }
 
@@ -176,6 +176,8 @@ void LessonPanel::show_answers() {
   back_->setEnabled(step_ > 0);
   next_->setText(step_ + 1 == lesson_->steps.size() ? tr("Finish") : tr("Next"));
   next_->setEnabled(again || now.deed == Deed::none);
+  set_role(*do_, again ? ButtonRole::usual : ButtonRole::main);
+  set_role(*next_, next_->isEnabled() ? ButtonRole::main : ButtonRole::usual);
 }
 
 void LessonPanel::answer(int which) {

@@ -1,63 +1,73 @@
 #include "gui/lessons/lessons_page.hpp"
 
 #include <QEvent>
+#include <QGridLayout>
 #include <QHBoxLayout>
-#include <QSplitter>
 
 #include "gui/lessons/lessons.hpp"
+#include "gui/look/poster_controls.hpp"
+#include "gui/look/style.hpp"
 #include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 
+namespace {
+
+void compose_lesson(Poster& poster, const QModelIndex& row) {
+  const double y = poster
+                       .write(row.data().toString(), {TypeSize::text, &Theme::accent, Weight::bold},
+                              {}, poster.width())
+                       .bottom();
+  poster.write(row.data(Qt::ToolTipRole).toString(), {TypeSize::note, &Theme::faint}, {0, y},
+               poster.width());
+}
+
+}  // namespace
+
 LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
   lessons_ = new QListWidget;
   lessons_->setObjectName("lessons");
-  lessons_->setMaximumHeight(122);
-  lessons_->setAlternatingRowColors(true);
+  lessons_->setResizeMode(QListView::Adjust);
+  new PosterRows(compose_lesson, *lessons_);
   gallery_ = new QListWidget;
   gallery_->setObjectName("gallery");
   gallery_->setViewMode(QListView::IconMode);
-  gallery_->setIconSize(kLibraryPicture);
-  gallery_->setGridSize({kLibraryPicture.width() + 22, kLibraryPicture.height() + 50});
+  gallery_->setFrameShape(QFrame::NoFrame);
+  gallery_->setTextElideMode(Qt::ElideNone);
+  gallery_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
   gallery_->setResizeMode(QListView::Adjust);
   gallery_->setMovement(QListView::Static);
   gallery_->setWordWrap(true);
   gallery_->setSpacing(6);
-  lessons_title_ = new QLabel;
-  gallery_title_ = new QLabel;
-  for (QLabel* label : {lessons_title_, gallery_title_}) {
-    QFont font = label->font();
-    font.setPixelSize(15);
-    font.setBold(true);
-    label->setFont(font);
-  }
+  lessons_title_ = new Caption(TypeSize::heading);
+  gallery_title_ = new Caption(TypeSize::heading);
   about_ = new QTextBrowser;
   about_->setFrameShape(QFrame::NoFrame);
   open_ = new QPushButton;
   compare_ = new QPushButton;
-  auto* buttons = new QHBoxLayout;
+  auto* buttons = new QVBoxLayout;
   buttons->addWidget(open_);
   buttons->addWidget(compare_);
-  auto* side = new QWidget;
-  auto* side_layout = new QVBoxLayout(side);
-  side_layout->setContentsMargins(0, 0, 0, 0);
-  side_layout->addWidget(about_, 1);
-  side_layout->addLayout(buttons);
-  auto* split = new QSplitter;
-  split->addWidget(gallery_);
-  split->addWidget(side);
-  split->setStretchFactor(0, 3);
-  split->setStretchFactor(1, 1);
-  split->setSizes({900, 320});
-  auto* layout = new QVBoxLayout(this);
-  layout->addWidget(lessons_title_);
-  layout->addWidget(lessons_);
-  layout->addWidget(gallery_title_);
-  layout->addWidget(split, 1);
+  buttons->addStretch();
+  auto* below = new QHBoxLayout;
+  below->addWidget(about_, 1);
+  below->addLayout(buttons);
+  auto* layout = new QGridLayout(this);
+  layout->setContentsMargins(4 * kSpace, 2 * kSpace, 2 * kSpace, kSpace);
+  layout->setHorizontalSpacing(4 * kSpace);
+  layout->addWidget(lessons_title_, 0, 0);
+  layout->addWidget(lessons_, 1, 0, 2, 1);
+  layout->addWidget(gallery_title_, 0, 1);
+  layout->addWidget(gallery_, 1, 1);
+  layout->addLayout(below, 2, 1);
+  layout->setColumnStretch(0, 1);
+  layout->setColumnStretch(1, 2);
+  layout->setRowStretch(1, 1);
+  about_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
   texts_.set([this] {
-    lessons_title_->setText(tr("Guided lessons: predict, run, explain"));
+    lessons_title_->setText(tr("Lessons"));
     gallery_title_->setText(tr("Gallery of the library"));
     lessons_->setAccessibleName(tr("Lessons"));
     gallery_->setAccessibleName(tr("Gallery of the library"));
@@ -92,7 +102,8 @@ LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
 
 void LessonsPage::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::PaletteChange) {
+  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
+    set_sizes();
     next_ = 0;
     if (isVisible()) drawing_.start();
   }
@@ -104,11 +115,19 @@ void LessonsPage::showEvent(QShowEvent* event) {
   if (next_ < gallery_->count()) drawing_.start();
 }
 
+void LessonsPage::set_sizes() {
+  gallery_->setIconSize(kLibraryPicture * text_scale());
+  gallery_->setGridSize((kLibraryPicture + QSize(16, 72)) * text_scale());
+  about_->setMinimumHeight(scaled(96));
+}
+
 void LessonsPage::fill() {
+  set_sizes();
   lessons_->clear();
   for (const QString& path : lesson_paths()) {
     const Lesson lesson = read_lesson(path);
-    auto* item = new QListWidgetItem(lesson.title + "  —  " + lesson.about);
+    auto* item = new QListWidgetItem(lesson.title);
+    item->setToolTip(lesson.about);
     item->setData(Qt::UserRole, path);
     lessons_->addItem(item);
   }
@@ -116,7 +135,7 @@ void LessonsPage::fill() {
   const std::vector<std::string> names = library_names();
   QPixmap empty(2 * kLibraryPicture);
   empty.setDevicePixelRatio(2);
-  empty.fill(theme_of(palette()).grid);
+  empty.fill(theme_of(palette()).ground);
   for (std::size_t i = 0; i < names.size(); ++i) {
     const LibraryText about = library_text(text(names[i]));
     if (first) {
@@ -138,7 +157,11 @@ void LessonsPage::draw_next() {
   }
   QListWidgetItem* item = gallery_->item(next_++);
   try {
-    item->setIcon(QIcon(library_picture(item->data(Qt::UserRole).toString(), theme_of(palette()))));
+    const QPixmap picture =
+        library_picture(item->data(Qt::UserRole).toString(), theme_of(palette()));
+    QIcon icon(picture);
+    icon.addPixmap(picture, QIcon::Selected);  // else it is tinted
+    item->setIcon(icon);
   } catch (const std::exception&) {
     // Without a picture it can still be opened, and then says what is wrong.
   }
@@ -154,7 +177,7 @@ void LessonsPage::show_about() {
   }
   const QString name = item->data(Qt::UserRole).toString();
   const LibraryText about = library_text(name);
-  about_->setHtml(QStringLiteral("<h3>%1</h3><p><tt>%2</tt></p><p>%3</p>")
+  about_->setHtml(QStringLiteral("<p><b>%1</b> (%2)<br/>%3</p>")
                       .arg(about.title.toHtmlEscaped(), name.toHtmlEscaped(),
                            about.about.trimmed().toHtmlEscaped().replace("\n", "</p><p>")));
 }

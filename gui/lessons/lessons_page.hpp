@@ -29,6 +29,7 @@ class LessonsPage final : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
+  void set_sizes();
   void fill();
   void draw_next();
   void show_about();

@@ -3,11 +3,6 @@
 #include <algorithm>
 
 namespace nines::gui {
-namespace {
-
-constexpr int kGap = 6;
-
-}  // namespace
 
 FlowLayout::~FlowLayout() {
   for (const QLayoutItem* item : items_) delete item;
@@ -30,10 +25,11 @@ QSize FlowLayout::minimumSize() const {
 }
 
 QSize FlowLayout::sizeHint() const {
-  QSize size;
+  QSize size(0, 0);
   for (const QLayoutItem* item : items_) {
+    if (item->isEmpty()) continue;
     const QSize own = item->sizeHint();
-    size = {size.width() + own.width() + kGap, std::max(size.height(), own.height())};
+    size = {size.width() + own.width() + gap_, std::max(size.height(), own.height())};
   }
   return size;
 }
@@ -55,16 +51,18 @@ int FlowLayout::arrange(const QRect& rect, bool move) const {
     placed.clear();
   };
   for (QLayoutItem* item : items_) {
+    if (right_from_ < items_.size() && item == items_[right_from_])
+      x += std::max(0, rect.width() + gap_ - sizeHint().width());
     if (item->isEmpty()) continue;
     const QSize size = item->sizeHint().expandedTo(item->minimumSize());
     if (!placed.empty() && x + size.width() > rect.x() + rect.width()) {
       end_row();
       x = rect.x();
-      y += row + kGap;
+      y += row + gap_;
       row = 0;
     }
     placed.emplace_back(item, QRect(QPoint(x, y), size));
-    x += size.width() + kGap;
+    x += size.width() + gap_;
     row = std::max(row, size.height());
   }
   end_row();

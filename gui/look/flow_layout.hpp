@@ -5,14 +5,19 @@
 
 #include <QLayout>
 
+#include "gui/look/theme.hpp"
+
 namespace nines::gui {
 
 class FlowLayout final : public QLayout {
  public:
-  FlowLayout() { setContentsMargins(0, 0, 0, 0); }
+  explicit FlowLayout(int gap = kSpace) : gap_(gap) { setContentsMargins(0, 0, 0, 0); }
   ~FlowLayout() override;
   FlowLayout(const FlowLayout&) = delete;
   FlowLayout& operator=(const FlowLayout&) = delete;
+
+  /// The items that follow stand at the right, if all fit into one row.
+  void add_stretch() { right_from_ = items_.size(); }
 
   void addItem(QLayoutItem* item) override { items_.push_back(item); }
   int count() const override { return static_cast<int>(items_.size()); }
@@ -29,6 +34,8 @@ class FlowLayout final : public QLayout {
   /// The height that the rows take.
   int arrange(const QRect& rect, bool move) const;
   std::vector<QLayoutItem*> items_;
+  int gap_;
+  std::size_t right_from_ = SIZE_MAX;
 };
 
 }  // namespace nines::gui

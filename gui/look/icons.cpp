@@ -30,11 +30,19 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
   return pixmap;
 }
 
+void add_icon(Poster& poster, const QString& name, const QRectF& box, QColor Theme::*color) {
+  poster.picture(
+      box, [box, pixmap = icon_pixmap(name, poster.theme().*color, scaled(24))](QPainter& painter) {
+        painter.setRenderHint(QPainter::SmoothPixmapTransform);
+        painter.drawPixmap(box, pixmap, pixmap.rect());
+      });
+}
+
 QIcon icon(const QString& name, const Theme& theme) {
   QIcon out;
   out.addPixmap(icon_pixmap(name, theme.text, 24));
   out.addPixmap(icon_pixmap(name, theme.disabled(), 24), QIcon::Disabled);
-  out.addPixmap(icon_pixmap(name, theme.highlighted(), 24), QIcon::Selected);
+  out.addPixmap(icon_pixmap(name, theme.on_accent, 24), QIcon::Selected);
   return out;
 }
 

@@ -5,13 +5,15 @@
 #include <QPixmap>
 #include <QString>
 
-#include "gui/look/theme.hpp"
+#include "gui/look/poster.hpp"
 
 namespace nines::gui {
 
 /// "node", "switch", "run": the files of gui/icons. `size` in device-independent pixels, at twice
 /// the resolution.
 QPixmap icon_pixmap(const QString& name, const QColor& color, int size);
+void add_icon(Poster& poster, const QString& name, const QRectF& box,
+              QColor Theme::*color = &Theme::text);
 QIcon icon(const QString& name, const Theme& theme);
 
 }  // namespace nines::gui

@@ -94,6 +94,13 @@ std::pair<bool, bool> final_sound(const QString& before) {
     const int sound = (c.unicode() - kSyllables) % kFinals;
     return {sound != 0, sound == kFinalL};
   }
+  // Words that are not read as they end: 앱, 인터넷, 컷; and letter by letter: 브이아이피, 티시피.
+  static const QRegularExpression closed("(app|net|cut)$",
+                                         QRegularExpression::CaseInsensitiveOption);
+  static const QRegularExpression spelt("\\b(vip|tcp|udp|isp|ip)$",
+                                        QRegularExpression::CaseInsensitiveOption);
+  if (before.left(i + 1).contains(closed)) return {true, false};
+  if (before.left(i + 1).contains(spelt)) return {false, false};
   if (c.isDigit()) return {QStringLiteral("013678").contains(c), QStringLiteral("178").contains(c)};
   const QChar earlier = i > 0 ? before[i - 1].toLower() : QChar();
   const bool short_end =

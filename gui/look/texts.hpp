@@ -4,7 +4,12 @@
 #include <functional>
 #include <vector>
 
+#include <QString>
+
 namespace nines::gui {
+
+/// Words in the language of the moment.
+using Words = std::function<QString()>;
 
 class Texts {
  public:

@@ -1,76 +1,108 @@
 #include "gui/look/theme.hpp"
 
-#include <array>
 #include <cmath>
 
 #include <QApplication>
-#include <QFontInfo>
+
+#include "studies/playback.hpp"
 
 namespace nines::gui {
 namespace {
 
-double& text_scale() {
+struct TypeToken {
+  int pixels;
+  int line;
+};
+constexpr std::array<TypeToken, 6> kTypeTokens{
+    // by TypeSize
+    {{72, 80}, {28, 36}, {20, 28}, {16, 24}, {14, 20}, {12, 16}}};
+
+double& chosen_scale() {
   static double scale = 1.0;
   return scale;
 }
 
+Theme made_theme(bool dark) {
+  const auto pick = [dark](QRgb in_light, QRgb in_dark) {
+    return QColor(dark ? in_dark : in_light);
+  };
+  Theme t;
+  t.dark = dark;
+  t.ground = pick(0xF3F5F7, 0x12171D);
+  t.surface = pick(0xFFFFFF, 0x1B222A);
+  t.place = pick(0xE6EAEE, 0x27303A);
+  t.line = pick(0xCDD5DC, 0x3A4653);
+  t.edge = pick(0x76838F, 0x8494A3);
+  t.text = pick(0x17212B, 0xE9EEF3);
+  t.faint = pick(0x53606D, 0xA9B5C1);
+  t.accent = pick(0x0B5FC0, 0x7DB8FF);
+  t.on_accent = pick(0xFFFFFF, 0x0E1A28);
+  t.accent_ground = pick(0xE3EEFB, 0x1C3350);
+  t.good = pick(0x00695C, 0x5CCBB8);
+  t.warm = pick(0x6E4A00, 0xFFC95C);
+  t.warm_ground = pick(0xFFE08F, 0x6B5010);
+  t.bad = pick(0xB3202A, 0xFF9C94);
+  t.on_bad = pick(0xFFFFFF, 0x33080A);
+  t.away_ground = pick(0xC6CFD7, 0x495765);
+  t.take = pick(0x5A3293, 0xD3BAFF);
+  t.take_ground = pick(0xCDB8F5, 0x6A48A8);
+  t.shares = {t.surface, pick(0xFFE3D1, 0x4A2A1C), pick(0xF9A877, 0xA34A1E),
+              pick(0xB23A0A, 0xFFB38A)};
+  t.on_shares = {t.text, t.text, pick(0x17212B, 0xFFFFFF), pick(0xFFFFFF, 0x2A0F04)};
+  t.groups = {pick(0x0F6784, 0x86CDE8), pick(0x6B2562, 0xD58BCB), pick(0x62610C, 0xDAD67A),
+              pick(0x44525F, 0xB9C6D2)};
+  return t;
+}
+
 }  // namespace
 
+QFont font_of(TypeSize size, Weight weight) {
+  QFont font;
+  // The digits of Noto Sans are equally wide, so that columns align.
+  font.setFamilies({"Noto Sans", "Noto Sans CJK KR"});
+  font.setPixelSize(kTypeTokens.at(static_cast<std::size_t>(size)).pixels);
+  font.setBold(weight == Weight::bold || size <= TypeSize::heading);
+  font.setHintingPreference(QFont::PreferNoHinting);  // a text grows evenly with the zoom
+  return font;
+}
+
+QFont scaled_font(TypeSize size, Weight weight) {
+  QFont font = font_of(size, weight);
+  font.setPixelSize(scaled(font.pixelSize()));
+  return font;
+}
+
+int line_height(TypeSize size) { return kTypeTokens.at(static_cast<std::size_t>(size)).line; }
+
 void set_text_scale(double scale) {
-  static const int usual = QFontInfo(QApplication::font()).pixelSize();
-  text_scale() = scale;
-  QFont font = QApplication::font();
-  font.setPixelSize(scaled(usual));
-  QApplication::setFont(font);
+  chosen_scale() = scale;
+  QApplication::setFont(scaled_font(TypeSize::text));
 }
 
-int scaled(int pixels) { return static_cast<int>(std::lround(pixels * text_scale())); }
+int scaled(int pixels) { return static_cast<int>(std::lround(pixels * chosen_scale())); }
 
-Theme light_theme() {
-  Theme t;
-  t.dark = false;
-  t.ground = QColor("#eef1f4");
-  t.surface = QColor("#ffffff");
-  t.text = QColor("#1c2733");
-  t.faint = QColor("#5b6b7a");
-  t.line = QColor("#b4c0cb");
-  t.grid = QColor("#e6ebf0");
-  t.accent = QColor("#1565c0");
-  t.good = QColor("#2e7d32");
-  t.warm = QColor("#b26a00");
-  t.bad = QColor("#c62828");
-  return t;
+const Theme& light_theme() {
+  static const Theme theme = made_theme(false);
+  return theme;
 }
 
-Theme dark_theme() {
-  Theme t;
-  t.dark = true;
-  t.ground = QColor("#14191f");
-  t.surface = QColor("#1c232b");
-  t.text = QColor("#e3e9ef");
-  t.faint = QColor("#93a3b3");
-  t.line = QColor("#465564");
-  t.grid = QColor("#28323c");
-  t.accent = QColor("#64b5f6");
-  t.good = QColor("#81c784");
-  t.warm = QColor("#ffb74d");
-  t.bad = QColor("#ef7b76");
-  return t;
+const Theme& dark_theme() {
+  static const Theme theme = made_theme(true);
+  return theme;
 }
 
-QColor Theme::disabled() const { return dark ? faint.darker(130) : faint.lighter(145); }
-QColor Theme::highlighted() const { return dark ? QColor("#10161c") : QColor("#ffffff"); }
+QColor Theme::disabled() const { return dark ? edge.darker(115) : edge.lighter(122); }
 
 QColor Theme::of(Role role) const {
   switch (role) {
     case Role::first:
       return accent;
     case Role::second:
-      return dark ? QColor("#ffb74d") : QColor("#e07b00");
+      return shares[3];
     case Role::third:
-      return dark ? QColor("#4db6ac") : QColor("#00796b");
+      return good;
     case Role::fourth:
-      return dark ? QColor("#ce93d8") : QColor("#7b1fa2");
+      return take;
     case Role::good:
       return good;
     case Role::bad:
@@ -88,51 +120,39 @@ QColor Theme::of(Standing standing) const {
     case Standing::absent:
       return line;
     case Standing::degraded:
-      return warm;
+      return shares[2];
     case Standing::waiting:
-      return dark ? QColor("#90a4ae") : QColor("#78909c");
+      return edge;
     case Standing::restarting:
       return accent;
     case Standing::masked:
-      return dark ? QColor("#ba9bd0") : QColor("#7e57a3");
+      return take;
     case Standing::failed:
       return bad;
   }
   return text;
 }
 
-QColor Theme::area(std::size_t number) const {
-  static const std::array<const char*, 8> kColors{"#1e88e5", "#43a047", "#fb8c00", "#8e24aa",
-                                                  "#00897b", "#d81b60", "#6d4c41", "#3949ab"};
-  return QColor(kColors[number % kColors.size()]);
-}
-
-Theme theme_of(const QPalette& palette) {
-  return palette.color(QPalette::Window).lightness() < 128 ? dark_theme() : light_theme();
+const Theme& theme_of(const QPalette& palette) {
+  return palette.color(QPalette::Base).lightness() < 128 ? dark_theme() : light_theme();
 }
 
 QPalette palette_of(const Theme& t) {
   QPalette p;
-  p.setColor(QPalette::Window, t.ground);
-  p.setColor(QPalette::WindowText, t.text);
-  p.setColor(QPalette::Base, t.surface);
-  p.setColor(QPalette::AlternateBase, t.grid);
-  p.setColor(QPalette::Text, t.text);
-  p.setColor(QPalette::Button, t.dark ? QColor("#2a343f") : QColor("#f7f9fb"));
-  p.setColor(QPalette::ButtonText, t.text);
-  p.setColor(QPalette::BrightText, t.bad);
-  p.setColor(QPalette::ToolTipBase, t.surface);
-  p.setColor(QPalette::ToolTipText, t.text);
-  p.setColor(QPalette::PlaceholderText, t.faint);
-  p.setColor(QPalette::Highlight, t.accent);
-  p.setColor(QPalette::HighlightedText, t.highlighted());
-  p.setColor(QPalette::Link, t.accent);
-  p.setColor(QPalette::LinkVisited, t.of(Role::fourth));
-  p.setColor(QPalette::Light, t.dark ? QColor("#364350") : QColor("#ffffff"));
-  p.setColor(QPalette::Midlight, t.grid);
-  p.setColor(QPalette::Mid, t.line);
-  p.setColor(QPalette::Dark, t.line);
-  p.setColor(QPalette::Shadow, t.dark ? QColor("#000000") : QColor("#8a97a3"));
+  const auto set = [&p](const QColor& color, std::initializer_list<QPalette::ColorRole> roles) {
+    for (const QPalette::ColorRole role : roles) p.setColor(role, color);
+  };
+  set(t.surface,
+      {QPalette::Window, QPalette::Base, QPalette::Button, QPalette::ToolTipBase, QPalette::Light});
+  set(t.text, {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText});
+  set(t.ground, {QPalette::AlternateBase});
+  set(t.bad, {QPalette::BrightText});
+  set(t.faint, {QPalette::PlaceholderText});
+  set(t.accent, {QPalette::Highlight, QPalette::Link, QPalette::LinkVisited});
+  set(t.on_accent, {QPalette::HighlightedText});
+  set(t.place, {QPalette::Midlight});
+  set(t.line, {QPalette::Mid, QPalette::Dark});
+  set(t.edge, {QPalette::Shadow});
   for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
     p.setColor(QPalette::Disabled, role, t.disabled());
   }

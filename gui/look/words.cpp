@@ -28,6 +28,10 @@ QString with_unit(const QString& value, const char* unit) {
       .replace(' ', QChar(0x00A0));
 }
 
+QString with_percent(const QString& value) {
+  return QCoreApplication::translate("Units", "%1 %").arg(value);
+}
+
 QLocale plain() {
   QLocale locale(QLocale::C);
   locale.setNumberOptions(QLocale::DefaultNumberOptions);
@@ -91,16 +95,38 @@ QString percent(double share) {
   const double away = std::min(share, 1.0 - share);
   const int decimals =
       away <= 0 ? 0 : std::clamp(static_cast<int>(std::ceil(-std::log10(away))) + 1, 1, 10);
-  return QString::number(100.0 * share, 'f', decimals) + QStringLiteral(" %");
+  return with_percent(QString::number(100.0 * share, 'f', decimals));
 }
 
 QString percent(const Estimate& share) {
   const double half = 100.0 * 0.5 * (share.high - share.low);
   if (!std::isfinite(half) || half <= 0) return percent(share.value);
   const int decimals = std::clamp(static_cast<int>(std::ceil(-std::log10(half))) + 1, 1, 10);
-  return QStringLiteral("%1 % ± %2")
-      .arg(QString::number(100.0 * share.value, 'f', decimals),
-           QString::number(half, 'f', decimals));
+  const auto digits = [&](double value) {
+    return QString::number(100.0 * std::min(1.0, value), 'f', decimals);
+  };
+  // An interval that ends at 100 % is not the same to both sides.
+  if (100.0 * share.value + half >= 100.0) {
+    return QStringLiteral("%1 (%2)").arg(with_percent(digits(share.value)),
+                                         range_text(digits(share.low), digits(share.high)));
+  }
+  return with_percent(digits(share.value)) + " ± " + QString::number(half, 'f', decimals);
+}
+
+QString share_text(double share) {
+  const double whole_percent = std::round(100.0 * share);
+  return with_percent(share > 0 && share < 0.01           ? QStringLiteral("<1")
+                      : share < 1 && whole_percent == 100 ? QStringLiteral(">99")
+                                                          : QString::number(whole_percent));
+}
+
+QString range_text(const QString& low, const QString& high) {
+  return low == high ? low : QCoreApplication::translate("Units", "%1 to %2").arg(low, high);
+}
+
+bool speaks_korean() {
+  //: the code of this language
+  return QCoreApplication::translate("Units", "en") == QLatin1String("ko");
 }
 
 QString nines_text(const Estimate& nines) {
@@ -114,9 +140,7 @@ QString quantity(double value, Quantity quantity) {
     case Quantity::time_s:
       return duration(value);
     case Quantity::share:
-      return value == 0   ? QStringLiteral("0 %")
-             : value == 1 ? QStringLiteral("100 %")
-                          : significant(100.0 * value) + QStringLiteral(" %");
+      return with_percent(significant(100.0 * value));
     case Quantity::number:
       break;
   }

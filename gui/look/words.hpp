@@ -26,6 +26,11 @@ QString whole(double value);
 QString percent(double share);
 /// "99.9712 % ± 0.0021"; a bound where there is no more.
 QString percent(const Estimate& share);
+/// "35 %", "<1 %": never "0 %" or "100 %" of what is not.
+QString share_text(double share);
+/// "3.69 to 3.71"
+QString range_text(const QString& low, const QString& high);
+bool speaks_korean();
 /// "3.48"; "> 5.2" where no downtime was seen.
 QString nines_text(const Estimate& nines);
 /// For a tick or a tooltip.

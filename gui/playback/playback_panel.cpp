@@ -10,9 +10,11 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "engine/base/lists.hpp"
 #include "gui/drawing/separate.hpp"
 #include "gui/look/flow_layout.hpp"
 #include "gui/look/icons.hpp"
+#include "gui/look/phrases.hpp"
 #include "gui/look/words.hpp"
 #include "gui/playback/sentences.hpp"
 
@@ -28,26 +30,6 @@ constexpr double kFastest_per_s = kYear_s;
 // What follows a failure: each step is seen for so long.
 constexpr double kShortestBeat_s = 1.2;
 constexpr double kLongestBeat_s = 4.0;
-constexpr double kSoon_s = 86400.0;
-
-QString badge_of(Standing standing) {
-  switch (standing) {
-    case Standing::up:
-    case Standing::absent:
-      return {};
-    case Standing::degraded:
-      return QStringLiteral("~");
-    case Standing::waiting:
-      return QStringLiteral("…");
-    case Standing::restarting:
-      return QStringLiteral("↻");
-    case Standing::masked:
-      return QStringLiteral("–");
-    case Standing::failed:
-      return QStringLiteral("✕");
-  }
-  return {};
-}
 
 }  // namespace
 
@@ -75,16 +57,18 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   run_->setRange(0, 999'999'999);
   outage_ = new QPushButton;
   clock_ = new QLabel;
-  QFont font = clock_->font();
+  QFont font;
   font.setBold(true);
   clock_->setFont(font);
   state_ = new QLabel;
   state_->setTextFormat(Qt::RichText);
+  state_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  state_->setWordWrap(true);
   timeline_ = new Timeline;
   events_ = new QListWidget;
   events_->setObjectName("events");
   events_->setFrameShape(QFrame::NoFrame);
-  events_->setUniformItemSizes(true);
+  events_->setTextElideMode(Qt::ElideNone);
 
   run_label_ = new QLabel;
   run_label_->setBuddy(run_);
@@ -93,21 +77,19 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
            begin_, run_label_, run_, outage_, back_, play_, step_, speed_, speed_text_, skip_}) {
     bar->addWidget(widget);
   }
-  auto* second = new QHBoxLayout;
-  second->addWidget(clock_);
-  second->addSpacing(16);
-  second->addWidget(state_, 1);
+  bar->addWidget(clock_);
   auto* split = new QSplitter(Qt::Horizontal);
   split->addWidget(timeline_);
   split->addWidget(events_);
+  split->setMinimumHeight(1);  // the controls come first
   split->setStretchFactor(0, 1);
   split->setStretchFactor(1, 1);
   split->setSizes({400, 400});
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(6, 4, 6, 4);
+  layout->setContentsMargins(2 * kSpace, kSpace, kSpace, 0);
   layout->setSpacing(4);
   layout->addLayout(bar);
-  layout->addLayout(second);
+  layout->addWidget(state_);
   layout->addWidget(split, 1);
 
   texts_.set([this] {
@@ -161,7 +143,8 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
 
 void PlaybackPanel::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange) {
+  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
+      event->type() == QEvent::FontChange) {
     show_icons();
     shown_lines_ = 0;
     events_->clear();
@@ -194,7 +177,7 @@ bool PlaybackPanel::begin() {
     return false;
   }
   shown_lines_ = 0;
-  phases_.clear();
+  marks_.forget_phases();
   events_->clear();
   timeline_->show_playback(playback_.get());
   begin_->setChecked(true);
@@ -349,7 +332,7 @@ std::optional<std::size_t> PlaybackPanel::component(const QString& name) const {
 void PlaybackPanel::slow_down() {
   skip_->setChecked(false);
   set_speed(kSlowest_per_s);
-  phases_.clear();  // the future is another
+  marks_.forget_phases();  // the future is another
   timeline_->look_from(playback_->now_s() - 1.0);
 }
 
@@ -376,7 +359,7 @@ void PlaybackPanel::mend(const QString& name) {
   if (!playback_->mend_all(*c)) {
     Q_EMIT say(tr("%1 waits for a crew, or has not failed.").arg(name));
   }
-  phases_.clear();
+  marks_.forget_phases();
   show_now();
 }
 
@@ -416,6 +399,16 @@ QMenu* PlaybackPanel::menu_for(const QString& name) {
     menu->addSeparator();
     menu->addAction(tr("Repair it now"), this, [this, name] { mend(name); });
   }
+  // A table leaves out the lines of some links.
+  for (const TopologyComponent& link : topology.components) {
+    constexpr qsizetype kMostEntries = 16;
+    if (!scene_.is_table() || !contains(link.between, *c) || menu->actions().size() >= kMostEntries)
+      continue;
+    const QString other =
+        text(topology.components[link.between[link.between[0] == *c ? 1 : 0]].name);
+    menu->addAction(tr("Cut the link to %1").arg(other), this,
+                    [this, cut = text(link.name)] { fail(cut); });
+  }
   if (is_domain && !links_out_of(topology, *c).empty()) {
     menu->addSeparator();
     menu->addAction(tr("Cut off: all links that leave it"), this, [this, name] { part(name, {}); });
@@ -424,7 +417,7 @@ QMenu* PlaybackPanel::menu_for(const QString& name) {
       if (!topology.components[d].is(Part::domain) || links_between(topology, *c, d).empty()) {
         continue;
       }
-      menu->addAction(tr("Partition from %1").arg(plain_name(other)), this,
+      menu->addAction(with_particles(tr("Partition from %1").arg(plain_name(other))), this,
                       [this, name, to = text(other)] { part(name, to); });
     }
   }
@@ -491,74 +484,14 @@ void PlaybackPanel::show_marks() {
   const Theme& theme = scene_.theme();
   const Playback::View now = playback_->view();
   const Topology& topology = playback_->topology();
-  std::vector<Mark> marks(topology.components.size());
-  for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const Standing standing = now.components[c];
-    Mark& mark = marks[c];
-    if (topology.components[c].is(Part::client)) {
-      const auto& services = playback_->system().services;
-      for (std::size_t s = 0; s < services.size(); ++s) {
-        const auto& asked = topology.services;
-        const auto of = std::find_if(asked.begin(), asked.end(), [&](const TopologyService& one) {
-          return one.name == services[s].name;
-        });
-        if (of == asked.end() || of->from != c || now.services[s].available) continue;
-        mark = {theme.bad, badge_of(Standing::failed), tr("no answer"), 0.22};
-      }
-      continue;
-    }
-    mark.color = theme.of(standing);
-    mark.badge = badge_of(standing);
-    mark.fill = standing == Standing::up || standing == Standing::absent ? 0.06 : 0.22;
-    if (standing != Standing::up) mark.caption = standing_name(standing);
-    const bool edge =
-        topology.components[c].is(Part::link) || topology.components[c].is(Part::stream);
-    if (edge && standing == Standing::up) mark = {};
-    if (edge) mark.hollow = standing != Standing::up;
-    if (topology.components[c].is(Part::domain) && standing == Standing::up) mark = {};
-  }
+  marks_.show(scene_, *playback_, now);
   double lost = 0.0;
   bool loses = false;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const CompiledGroup& group = playback_->system().groups[g];
-    if (group.copies && group.copies->counted()) {
-      loses = true;
-      lost += now.groups[g].lost_writes;
-    }
-    for (std::size_t m = 0; m < topology.groups[g].members.size(); ++m) {
-      const Ref ref = topology.groups[g].members[m];
-      if (ref.group) continue;
-      Mark& mark = marks[ref.index];
-      const Playback::Member& member = now.groups[g].members[m];
-      const bool has_role = group.members[m].active != kNone<CellId>;
-      if (now.components[ref.index] == Standing::up && has_role) {
-        mark.hollow = !member.active;
-        if (group.roles.places > 0) mark.caption = member.active ? tr("active") : tr("standby");
-        if (group.roles.places == 0 && !member.active) mark.caption = tr("out of view");
-      }
-      if (!member.follows || m == 0) continue;
-      // On the stream that brings it writes.
-      const Mark stream = mark_of_stream(now, g, m);
-      scene_.mark(
-          text(topology.groups[g].name) + QChar(0x2192) + text(topology.components[ref.index].name),
-          stream);
-      const CompiledComponent* own = group.members[m].feed.stream;
-      if (own != nullptr && own->id != kNone<ComponentId>) {
-        const auto c = component(text(own->name));
-        if (c && now.components[*c] == Standing::up) marks[*c] = stream;
-      }
-    }
-  }
-  mark_phases(now);
-  double most = 0.0;
-  for (const double rate : now.traffic_per_s) most = std::max(most, rate);
-  for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const QString name = text(topology.components[c].name);
-    scene_.mark(name, marks[c]);
-    if (topology.components[c].between.size() != 2) continue;
-    const double rate = now.traffic_per_s[c];
-    scene_.set_traffic(name, most > 0 ? rate / most : 0.0,
-                       rate > 0 ? tr("%1/s").arg(number(rate)) : QString());
+    if (!group.copies || !group.copies->counted()) continue;
+    loses = true;
+    lost += now.groups[g].lost_writes;
   }
   QStringList states;
   const auto& services = playback_->system().services;
@@ -586,49 +519,6 @@ void PlaybackPanel::show_marks() {
     states << tr("%1 wait in %2").arg(whole(now.groups[g].waiting), text(topology.groups[g].name));
   }
   state_->setText(states.join(" &nbsp; "));
-}
-
-/// Who leads is fed by nobody, and from a leader that does not serve nothing comes.
-Mark PlaybackPanel::mark_of_stream(const Playback::View& now, std::size_t group,
-                                   std::size_t member) const {
-  const Theme& theme = scene_.theme();
-  const std::vector<Playback::Member>& members = now.groups[group].members;
-  const Playback::Member& to = members[member];
-  if (to.active) return {};
-  const bool fed = std::any_of(members.begin(), members.end(),
-                               [](const Playback::Member& m) { return m.active && m.serves; });
-  if (!fed) return {theme.bad, {}, tr("nothing comes"), 0.0, true};
-  if (to.backlog >= 0.5) {
-    return {theme.warm, {}, tr("%1 writes behind").arg(whole(to.backlog))};
-  }
-  return {theme.of(Role::fourth),
-          {},
-          to.lag_s > 0 ? tr("lag %1").arg(duration(to.lag_s)) : tr("in step")};
-}
-
-/// "takeover, 12 s left" on the group that does it.
-void PlaybackPanel::mark_phases(const Playback::View& now) {
-  const Topology& topology = playback_->topology();
-  phases_.resize(topology.groups.size());
-  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-    const std::string& what = now.groups[g].phase;
-    Phase& phase = phases_[g];
-    const bool over = phase.ends_s && *phase.ends_s <= now.t_s;
-    if (phase.what != what || over) {
-      phase = {what, {}};
-      if (!what.empty()) phase.ends_s = playback_->phase_ends_s(g, now.t_s + kSoon_s);
-    }
-    Mark mark;
-    // Where nobody is left to notice anything, nothing goes on.
-    if (phase.ends_s || (!what.empty() && what != "detection")) {
-      const QString name = QCoreApplication::translate("Story", what.c_str());
-      mark.color = scene_.theme().warm;
-      mark.caption = phase.ends_s
-                         ? tr("%1, %2 left").arg(name, duration(std::ceil(*phase.ends_s - now.t_s)))
-                         : name;
-    }
-    scene_.mark(text(topology.groups[g].name), mark);
-  }
 }
 
 void PlaybackPanel::show_story() {
@@ -660,6 +550,7 @@ void PlaybackPanel::show_story() {
     }
     auto* item = new QListWidgetItem(short_clock(line.t_s) + "   " + (line.follows ? "   " : "") +
                                      sentence(line));
+    item->setSizeHint(events_->fontMetrics().size(0, item->text()) + QSize(kSpace, 2));  // once
     item->setData(Qt::UserRole, line.t_s);
     item->setData(Qt::UserRole + 1, static_cast<qulonglong>(shown_lines_));
     switch (line.tone) {

@@ -13,6 +13,7 @@
 
 #include "gui/canvas/canvas.hpp"
 #include "gui/look/texts.hpp"
+#include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
 #include "gui/work/task.hpp"
 
@@ -79,8 +80,6 @@ class PlaybackPanel final : public QWidget {
   void show_icons();
   void show_now();
   void show_marks();
-  void mark_phases(const Playback::View& now);
-  Mark mark_of_stream(const Playback::View& now, std::size_t group, std::size_t member) const;
   void show_story();
   void find_outage();
   std::optional<std::size_t> component(const QString& name) const;
@@ -102,12 +101,7 @@ class PlaybackPanel final : public QWidget {
     double lasts_s = 0.0;  ///< for the one who looks
   };
   std::optional<Beat> beat_;
-  /// What a group is doing about a failure, and until when, if that is soon.
-  struct Phase {
-    std::string what;
-    std::optional<double> ends_s;
-  };
-  std::vector<Phase> phases_;  ///< by group
+  PlaybackMarks marks_;
 
   QPushButton* begin_;
   QToolButton* play_;

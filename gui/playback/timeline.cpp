@@ -98,7 +98,7 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   painter.fillRect(QRect(QPoint(), size), theme.surface);
   if (playback_ == nullptr) return;
   QFont font = painter.font();
-  font.setPixelSize(scaled(11));
+  font.setPixelSize(scaled(12));
   painter.setFont(font);
   // A scale of round times.
   const double span = to_s_ - from_s_;
@@ -107,7 +107,7 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
                          600.0,    1800.0,   3600.0,    10800.0,   21600.0,    43200.0,   86400.0,
                          432000.0, 864000.0, 2592000.0, 7776000.0, 15552000.0, 31536000.0}) {
     step = s;
-    if (span / s <= width / 140.0) break;
+    if (span / s <= width / (140.0 * text_scale())) break;
   }
   const double first = std::ceil(from_s_ / step) * step;
   QStringList labels;
@@ -115,11 +115,12 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   const bool alike = labels.removeDuplicates() > 0;  // late in a run
   for (double t = first; t <= to_s_; t += step) {
     const double x = x_of(t, width);
-    painter.setPen(theme.grid);
+    painter.setPen(theme.place);
     painter.drawLine(QPointF(x, head() - 4), QPointF(x, size.height()));
     painter.setPen(theme.faint);
-    painter.drawText(QRectF(x - 60, 0, 120, head() - 4), Qt::AlignCenter,
-                     alike ? short_clock(t) : duration(t));
+    const QString label = alike ? short_clock(t) : duration(t);
+    if (x + painter.fontMetrics().horizontalAdvance(label) / 2.0 > width) continue;
+    painter.drawText(QRectF(x - scaled(60), 0, scaled(120), head() - 4), Qt::AlignCenter, label);
   }
   painter.setClipRect(0, 0, width, size.height());
   const auto& changes = playback_->changes();

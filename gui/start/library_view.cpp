@@ -1,35 +1,28 @@
 #include "gui/start/library_view.hpp"
 
-#include <algorithm>
-
 #include <QCoreApplication>
 #include <QFile>
 #include <QPainter>
 
-#include "gui/canvas/canvas.hpp"
+#include "gui/diagram/diagram.hpp"
 #include "gui/look/words.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 
-QPixmap library_picture(const QString& name, const Theme& theme) {
-  Document document;
-  document.open(text(library_path(name.toStdString())));
-  CanvasScene scene(document);
-  scene.set_theme(theme);
-  QPixmap pixmap(2 * kLibraryPicture);
-  pixmap.fill(theme.surface);
-  QPainter painter(&pixmap);
-  painter.setRenderHint(QPainter::Antialiasing);
-  // In the middle, and not larger than life.
-  const QRectF drawn = scene.drawn().adjusted(-20, -20, 20, 20);
-  const double by = std::min({2.0, 2 * kLibraryPicture.width() / drawn.width(),
-                              2 * kLibraryPicture.height() / drawn.height()});
-  QRectF at(QPointF(), drawn.size() * by);
-  at.moveCenter({1.0 * kLibraryPicture.width(), 1.0 * kLibraryPicture.height()});
-  scene.render(&painter, at, drawn);
-  painter.end();
+QPixmap library_picture(const QString& name, const Theme& theme, QSize size) {
+  QPixmap pixmap(2 * size * text_scale());
   pixmap.setDevicePixelRatio(2);
+  pixmap.fill(theme.surface);
+  const Loaded loaded = load_topology_file(library_path(name.toStdString()), Hashed::no);
+  if (!loaded.topology) return pixmap;
+  Diagram diagram;
+  diagram.set_theme(theme);
+  diagram.draw({loaded.topology});
+  QPainter painter(&pixmap);
+  diagram.paint_into(
+      painter, QRectF({}, QSizeF(size) * text_scale()).adjusted(kSpace, kSpace, -kSpace, -kSpace),
+      0.85 * text_scale());
   return pixmap;
 }
 

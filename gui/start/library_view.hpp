@@ -15,7 +15,8 @@ struct LibraryText {
 };
 LibraryText library_text(const QString& name);
 
-inline constexpr QSize kLibraryPicture{210, 120};
-QPixmap library_picture(const QString& name, const Theme& theme);
+inline constexpr QSize kLibraryPicture{248, 152};
+/// `size`: at a text size of 100 %.
+QPixmap library_picture(const QString& name, const Theme& theme, QSize size = kLibraryPicture);
 
 }  // namespace nines::gui

@@ -1,186 +1,234 @@
 #include "gui/start/start_page.hpp"
 
+#include <cmath>
+
+#include <QDateTime>
 #include <QDir>
 #include <QEvent>
 #include <QFileInfo>
 #include <QVBoxLayout>
 
+#include "gui/look/flow_layout.hpp"
 #include "gui/look/icons.hpp"
 #include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
+#include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr std::uint64_t kRuns = 2'000;
-constexpr int kWidest = 1100;
+constexpr int kWidest = 1040;
+constexpr QSize kWay{248, 80};
+constexpr QSize kExample{336, 288};
+constexpr int kFoot = 80;  // of an example, below its picture
 
-void make_title(QLabel& label, int pixels) {
-  QFont font = label.font();
-  font.setPixelSize(pixels);
-  font.setBold(true);
-  label.setFont(font);
+void compose_recent(Poster& poster, const QModelIndex& row) {
+  const QFileInfo file(row.data(Qt::UserRole).toString());
+  const double third = poster.width() / 3;
+  const Poster::Ink soft{TypeSize::text, &Theme::faint};
+  const auto cut = [](const QString& words, double width) {
+    return QFontMetricsF(font_of(TypeSize::text))
+        .elidedText(words, Qt::ElideMiddle, width - kSpace);
+  };
+  poster.rule({-kSpace, -6}, poster.width() + 2 * kSpace);
+  poster.write(cut(file.fileName(), third), file.exists() ? Poster::Ink{} : soft, {}, third);
+  poster.write(cut(QDir::toNativeSeparators(file.path()), third), soft, {third, 0}, third);
+  poster.write(file.exists() ? file.lastModified().date().toString(Qt::ISODate)
+                             : StartPage::tr("not found; a click removes it"),
+               soft, {2 * third, 0}, third);
 }
 
 }  // namespace
 
-StartPage::StartPage(QWidget* parent) : QWidget(parent) {
-  auto* question = new QLabel;
-  make_title(*question, 26);
-  auto* ways = new QVBoxLayout;
-  const auto add = [&](const char* action, const char* icon_name, const auto& words,
-                       const auto& more) {
-    auto* button = new QCommandLinkButton;
-    button->setObjectName(QStringLiteral("begin-") + action);
-    button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    texts_.set([button, words, more] {
-      button->setText(words());
-      button->setDescription(more());
-    });
-    connect(button, &QCommandLinkButton::clicked, this, [this, action] { Q_EMIT asked(action); });
-    ways->addWidget(button);
-    begin_.emplace_back(button, icon_name);
+StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
+  auto* question = new Caption(TypeSize::sentence);
+  question->setWordWrap(true);
+  auto* examples_title = new Caption(TypeSize::room, Weight::bold);
+  recent_title_ = new Caption(TypeSize::room, Weight::bold);
+  recent_ = new QListWidget;
+  recent_->setObjectName("recent");
+  recent_->setResizeMode(QListView::Adjust);
+  recent_->viewport()->setAutoFillBackground(false);
+  new PosterRows(compose_recent, *recent_);
+  column_ = new QWidget;
+  auto* column = new QVBoxLayout(column_);
+  column->setContentsMargins(0, 4 * kSpace, 0, 2 * kSpace);
+  column->setSpacing(kSpace);
+  column->addWidget(question);
+  column->addSpacing(kSpace);
+  column->addLayout(make_ways());
+  column->addSpacing(3 * kSpace);
+  column->addWidget(examples_title);
+  column->addLayout(make_examples());
+  column->addSpacing(2 * kSpace);
+  column->addWidget(recent_title_);
+  column->addWidget(recent_);
+  column->addStretch();
+  setFrameShape(QFrame::NoFrame);
+  setWidgetResizable(true);
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  setWidget(new QWidget);
+  widget()->setBackgroundRole(QPalette::AlternateBase);
+  auto* middle = new QHBoxLayout(widget());
+  middle->setContentsMargins(0, 0, 0, 0);
+  middle->addWidget(column_);
+  texts_.set([this, question, examples_title] {
+    question->setText(tr("How many nines will it have?"));
+    recent_title_->setText(tr("Recent files"));
+    recent_->setAccessibleName(tr("Recent files"));
+    examples_title->setText(tr("Or begin with an example"));
+    name_examples();
+  });
+  const auto open = [this](const QListWidgetItem* item) {
+    const QString path = item->data(Qt::UserRole).toString();
+    QFileInfo::exists(path) ? Q_EMIT open_file(path) : Q_EMIT forget_file(path);
+  };
+  connect(recent_, &QListWidget::itemClicked, this, open);
+  connect(recent_, &QListWidget::itemActivated, this, open);
+  show_recent({});
+}
+
+QLayout* StartPage::make_ways() {
+  auto* ways = new FlowLayout(2 * kSpace);
+  const auto add = [&](const char* action, const char* icon_name, QString (*words)(),
+                       QString (*more)()) {
+    const bool is_main = ways->count() == 0;
+    auto* card =
+        new Card(kWay, is_main ? Card::Fill::accent : Card::Fill::surface, [=](Poster& poster) {
+          const auto color = is_main ? &Theme::on_accent : &Theme::text;
+          add_icon(poster, icon_name, {16, 28, 24, 24}, color);
+          const double y = poster
+                               .write(words(), {TypeSize::text, color, Weight::bold}, {56, 21},
+                                      poster.width() - 60)
+                               .bottom();
+          poster.write(more(), {TypeSize::note, is_main ? color : &Theme::faint}, {56, y},
+                       poster.width() - 60);
+        });
+    card->setObjectName(QStringLiteral("begin-") + action);
+    texts_.set([card, words] { card->setText(words()); });
+    connect(card, &Card::clicked, this, [this, action] { Q_EMIT asked(action); });
+    ways->addWidget(card);
   };
   add(
       "new", "new", [] { return tr("Draw a topology"); },
-      [] { return tr("Drag parts onto an empty canvas, and link them"); });
+      [] { return tr("Start on an empty canvas"); });
   add(
       "open", "open", [] { return tr("Open a file"); },
       [] { return tr("A topology, as YAML or JSON"); });
   add(
-      "import", "load_balancer", [] { return tr("Import a configuration"); },
-      [] { return tr("A haproxy.cfg: who serves, and how soon a failure is noticed"); });
+      "import", "import", [] { return tr("Import a configuration"); },
+      [] { return tr("A haproxy.cfg"); });
   add(
-      "page-lessons", "step", [] { return tr("Take a lesson"); },
-      [] { return tr("Predict, watch it fail, explain; and all topologies of the library"); });
-  recent_title_ = new QLabel;
-  make_title(*recent_title_, 14);
-  recent_ = new QListWidget;
-  recent_->setObjectName("recent");
-  recent_->setFrameShape(QFrame::NoFrame);
-  ways->addSpacing(12);
-  ways->addWidget(recent_title_);
-  ways->addWidget(recent_, 10);
-  ways->addStretch(1);
+      "page-lessons", "lesson", [] { return tr("Take a lesson"); },
+      [] { return tr("Guess, then watch it fail"); });
+  return ways;
+}
 
-  auto* examples_title = new QLabel;
-  make_title(*examples_title, 14);
-  auto* examples = new QVBoxLayout;
-  examples->addWidget(examples_title);
-  // The same web site, from one machine to several layers.
-  for (const char* name : {"one-server", "active-standby", "web-shop"}) {
-    auto* button = new QCommandLinkButton;
-    button->setObjectName(QStringLiteral("example-") + name);
-    button->setIconSize(kLibraryPicture);
-    button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    connect(button, &QCommandLinkButton::clicked, this,
-            [this, name] { Q_EMIT open_topology(name); });
-    examples->addWidget(button);
-    examples_.push_back({name, button, {}});
+/// The same web site, from one machine to several layers.
+QLayout* StartPage::make_examples() {
+  auto* row = new FlowLayout(2 * kSpace);
+  examples_ = {{"one-server", [] { return tr("One server"); }},
+               {"active-standby", [] { return tr("Two servers, one takes over"); }},
+               {"web-shop", [] { return tr("Web shop, two of everything"); }}};
+  for (Example& example : examples_) {
+    example.card = new Card(kExample, Card::Fill::surface,
+                            [&example](Poster& poster) { compose(poster, example); });
+    example.card->setObjectName("example-" + example.name);
+    connect(example.card, &Card::clicked, this,
+            [this, name = example.name] { Q_EMIT open_topology(name); });
+    row->addWidget(example.card);
   }
-  examples->addStretch();
+  return row;
+}
 
-  auto* both = new QHBoxLayout;
-  both->setSpacing(40);
-  both->addLayout(ways, 1);
-  both->addLayout(examples, 1);
-  auto* inside = new QWidget;
-  inside->setMaximumWidth(kWidest);
-  auto* column = new QVBoxLayout(inside);
-  column->setContentsMargins(24, 24, 24, 24);
-  column->setSpacing(18);
-  column->addWidget(question);
-  column->addLayout(both, 1);
-  auto* layout = new QHBoxLayout(this);
-  layout->addWidget(inside);
-
-  texts_.set([this, question, examples_title] {
-    question->setText(tr("How many nines will it have?"));
-    recent_title_->setText(tr("Opened lately"));
-    recent_->setAccessibleName(tr("Opened lately"));
-    examples_title->setText(tr("Examples, simulated just now"));
-    show_examples();
+void StartPage::compose(Poster& poster, Example& example) {
+  const QRectF box(4, 4, kExample.width() - 8, kExample.height() - kFoot - 8);
+  if (example.picture.isNull())
+    example.picture = library_picture(example.name, poster.theme(), box.size().toSize());
+  poster.picture(box, [box, picture = example.picture](QPainter& painter) {
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+    painter.drawPixmap(box, picture, picture.rect());
   });
-  connect(recent_, &QListWidget::itemClicked, this, [this](const QListWidgetItem* item) {
-    Q_EMIT open_file(item->data(Qt::UserRole).toString());
-  });
-  connect(recent_, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
-    Q_EMIT open_file(item->data(Qt::UserRole).toString());
-  });
-  // One picture after the other, so that the window never waits.
-  drawing_.setInterval(0);
-  connect(&drawing_, &QTimer::timeout, this, &StartPage::draw_next);
-  show_recent({});
+  const double y = kExample.height() - kFoot;
+  poster.rule({1, y}, poster.width() - 2);
+  const double below = poster
+                           .write(example.title(), {TypeSize::text, &Theme::text, Weight::bold},
+                                  {80, y + 14}, poster.width() - 88)
+                           .bottom();
+  if (!example.unavailability) return;
+  poster.write(QString::number(-std::log10(*example.unavailability), 'f', 1), {TypeSize::sentence},
+               {16, y + 10}, 60);
+  poster.write(tr("nines"), {TypeSize::note, &Theme::faint}, {16, y + 46}, 60);
+  poster.write(tr("down %1 a year").arg(duration(std::round(*example.unavailability * kYear_s))),
+               {TypeSize::text, &Theme::faint}, {80, below}, poster.width() - 88);
 }
 
 void StartPage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::PaletteChange) {
-    drawn_ = 0;
-    if (isVisible()) drawing_.start();
+  const QEvent::Type type = event->type();
+  if (type == QEvent::LanguageChange) texts_.again();
+  if (type == QEvent::LanguageChange || type == QEvent::PaletteChange ||
+      type == QEvent::FontChange) {
+    for (Example& example : examples_) example.picture = {};
+    fit();
   }
-  QWidget::changeEvent(event);
+  QScrollArea::changeEvent(event);
+}
+
+void StartPage::resizeEvent(QResizeEvent* event) {
+  QScrollArea::resizeEvent(event);
+  fit();
+}
+
+void StartPage::fit() {
+  column_->setFixedWidth(
+      std::max(scaled(kExample.width()), std::min(scaled(kWidest), width() - 8 * kSpace)));
+  recent_->setFixedHeight(recent_->count() * scaled(kControlHeight) + 2);
 }
 
 void StartPage::showEvent(QShowEvent* event) {
-  QWidget::showEvent(event);
-  if (drawn_ < examples_.size()) drawing_.start();
-  if (examples_.front().nines.isEmpty() && !task_.running()) simulate();
+  QScrollArea::showEvent(event);
+  if (!examples_.front().unavailability && !task_.running()) simulate();
 }
 
 void StartPage::show_recent(const QStringList& paths) {
   recent_->clear();
   for (const QString& path : paths) {
-    const QFileInfo file(path);
-    if (!file.exists()) continue;
-    auto* item = new QListWidgetItem(
-        QStringLiteral("%1   %2").arg(file.fileName(), QDir::toNativeSeparators(file.path())));
+    auto* item = new QListWidgetItem(QFileInfo(path).fileName(), recent_);
     item->setData(Qt::UserRole, path);
     item->setToolTip(QDir::toNativeSeparators(path));
-    recent_->addItem(item);
   }
   recent_title_->setVisible(recent_->count() > 0);
   recent_->setVisible(recent_->count() > 0);
+  fit();
 }
 
 void StartPage::simulate() {
   std::vector<std::string> names;
   for (const Example& example : examples_) names.push_back(utf8(example.name));
   task_.start([this, names](const std::atomic<bool>& cancelled) {
-    std::vector<Estimate> nines;
+    std::vector<double> found;
     for (const std::string& name : names) {
       const Loaded loaded = load_topology_file(library_path(name));
       Campaign campaign = campaign_for(*loaded.topology);
-      campaign.runs = kRuns;
-      nines.push_back(
-          run_to_the_end(*loaded.topology, campaign, &cancelled).estimates.services.front().nines);
+      campaign.as_needed = campaign.with_copies = true;
+      found.push_back(run_to_the_end(*loaded.topology, campaign, &cancelled)
+                          .estimates.services.front()
+                          .unavailability.value);
     }
-    return Task::Done([this, nines] {
-      for (std::size_t i = 0; i < nines.size(); ++i) examples_[i].nines = nines_text(nines[i]);
-      show_examples();
+    return Task::Done([this, found] {
+      for (std::size_t i = 0; i < found.size(); ++i) examples_[i].unavailability = found[i];
+      name_examples();
     });
   });
 }
 
-void StartPage::show_examples() {
+void StartPage::name_examples() {
   for (const Example& example : examples_) {
-    const QString nines = example.nines.isEmpty() ? QStringLiteral("…") : example.nines;
-    example.button->setText(tr("%1 nines").arg(nines));
-    example.button->setDescription(library_text(example.name).title);
+    const QString nines = example.unavailability
+                              ? QString::number(-std::log10(*example.unavailability), 'f', 1)
+                              : QStringLiteral("…");
+    example.card->setText(tr("%1 nines").arg(nines) + ": " + example.title());
   }
-}
-
-void StartPage::draw_next() {
-  const Theme theme = theme_of(palette());
-  if (drawn_ == 0) {
-    for (const auto& [button, name] : begin_) button->setIcon(icon(name, theme));
-  }
-  if (drawn_ >= examples_.size()) {
-    drawing_.stop();
-    return;
-  }
-  const Example& example = examples_[drawn_++];
-  example.button->setIcon(QIcon(library_picture(example.name, theme)));
 }
 
 }  // namespace nines::gui

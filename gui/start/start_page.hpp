@@ -1,52 +1,59 @@
-// The first window: ways to begin, what was open lately, and examples with their nines.
+// The first window: ways to begin, examples with their nines, and what was open lately.
 #pragma once
 
+#include <optional>
 #include <vector>
 
-#include <QCommandLinkButton>
-#include <QLabel>
 #include <QListWidget>
-#include <QTimer>
+#include <QScrollArea>
 
+#include "gui/look/poster_controls.hpp"
+#include "gui/look/style.hpp"
 #include "gui/look/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
 
-class StartPage final : public QWidget {
+class StartPage final : public QScrollArea {
   Q_OBJECT
  public:
   explicit StartPage(QWidget* parent = nullptr);
   void show_recent(const QStringList& paths);
+  bool is_busy() const { return task_.running(); }
 
  Q_SIGNALS:
   /// An action of the main window: "new", "open", "import", "page-lessons".
   void asked(const QString& action);
   void open_file(const QString& path);
+  void forget_file(const QString& path);
   void open_topology(const QString& name);
 
  protected:
   void changeEvent(QEvent* event) override;
   void showEvent(QShowEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
 
  private:
   struct Example {
     QString name;
-    QCommandLinkButton* button = nullptr;
-    QString nines;  ///< once it has been simulated
+    QString (*title)() = nullptr;
+    Card* card = nullptr;
+    QPixmap picture = {};
+    std::optional<double> unavailability = {};  ///< once it has been simulated
   };
+  QLayout* make_ways();
+  QLayout* make_examples();
+  static void compose(Poster& poster, Example& example);
   void simulate();
-  void draw_next();
-  void show_examples();
+  void name_examples();
+  void fit();
 
   Texts texts_;
   Task task_;
   std::vector<Example> examples_;
-  std::vector<std::pair<QCommandLinkButton*, QString>> begin_;  ///< with their icons
-  QLabel* recent_title_;
+  QWidget* column_;
+  Caption* recent_title_;
   QListWidget* recent_;
-  QTimer drawing_;
-  std::size_t drawn_ = 0;
 };
 
 }  // namespace nines::gui

@@ -277,6 +277,136 @@
     </message>
 </context>
 <context>
+    <name>Comparing</name>
+    <message>
+        <source>no difference</source>
+        <translation>차이 없음</translation>
+    </message>
+    <message>
+        <source>may be chance</source>
+        <translation>우연일 수 있음</translation>
+    </message>
+    <message>
+        <source>Compare two designs under the same luck.</source>
+        <translation>같은 난수로 두 설계를 비교합니다.</translation>
+    </message>
+    <message>
+        <source>Which design is down less?</source>
+        <translation>어느 설계의 중단 시간이 더 짧을까요?</translation>
+    </message>
+    <message>
+        <source>No difference in downtime that %1 simulated years could show.</source>
+        <translation>%1년을 시뮬레이션했지만 중단 시간의 차이는 드러나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down least, %3 a run.</source>
+        <translation>%1: %2 중단 시간이 실행당 %3 수준으로 가장 짧습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down least, %3 a year.</source>
+        <translation>%1: %2 중단 시간이 연간 %3 수준으로 가장 짧습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down %3 longer a run.</source>
+        <translation>%1: %2 중단 시간이 실행당 %3 더 깁니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down %3 less a run.</source>
+        <translation>%1: %2 중단 시간이 실행당 %3 더 짧습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down %3 longer a year.</source>
+        <translation>%1: %2 중단 시간이 연간 %3 더 깁니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is down %3 less a year.</source>
+        <translation>%1: %2 중단 시간이 연간 %3 더 짧습니다.</translation>
+    </message>
+    <message>
+        <source>Gone: %1.</source>
+        <translation>제거됨: %1.</translation>
+    </message>
+    <message>
+        <source>New: %1.</source>
+        <translation>추가됨: %1.</translation>
+    </message>
+    <message>
+        <source>%1: no %2.</source>
+        <translation>%1: %2 없음.</translation>
+    </message>
+    <message>
+        <source>%1: %2 %3 instead of %4.</source>
+        <translation>%1: %2 값 %4 대신 %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more value(s) differ.</source>
+        <translation>
+            <numerusform>그 밖에 값 %n개가 다릅니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The parts and their values are the same.</source>
+        <translation>구성 요소와 값이 모두 같습니다.</translation>
+    </message>
+    <message>
+        <source>Now a single point of failure: %1.</source>
+        <translation>새로 생긴 단일 장애점: %1.</translation>
+    </message>
+    <message>
+        <source>No longer a single point of failure: %1.</source>
+        <translation>해소된 단일 장애점: %1.</translation>
+    </message>
+    <message>
+        <source>It sheds load, which is not counted as downtime.</source>
+        <translation>부하 일부를 차단하지만 중단 시간으로 세지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Add a design</source>
+        <translation>설계 추가</translation>
+    </message>
+    <message>
+        <source>What is different</source>
+        <translation>차이점</translation>
+    </message>
+    <message>
+        <source>Right-click a part of the drawing and ask What if, or add a file or a topology of the library.</source>
+        <translation>구성도의 구성 요소를 오른쪽 클릭해 &apos;가정 분석&apos;을 고르거나, 파일이나 라이브러리의 토폴로지를 추가하세요.</translation>
+    </message>
+    <message>
+        <source>Nines</source>
+        <translation>나인</translation>
+    </message>
+    <message>
+        <source>Largest cause</source>
+        <translation>최대 원인</translation>
+    </message>
+    <message>
+        <source>%1 nines</source>
+        <translation>%1 나인</translation>
+    </message>
+    <message>
+        <source>Draw a design first, or add a file or a topology of the library.</source>
+        <translation>먼저 설계를 그리거나, 파일이나 라이브러리의 토폴로지를 추가하세요.</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <comment>than in the first design</comment>
+        <translation>%1 증가</translation>
+    </message>
+    <message>
+        <source>%1 less</source>
+        <comment>than in the first design</comment>
+        <translation>%1 감소</translation>
+    </message>
+</context>
+<context>
+    <name>Diagram</name>
+    <message>
+        <source>%1 of %2 %3</source>
+        <translation>%2개 중 %1개 %3</translation>
+    </message>
+</context>
+<context>
     <name>Form</name>
     <message>
         <source>group</source>
@@ -319,6 +449,511 @@
         <source>%1 fewer</source>
         <comment>writes</comment>
         <translation>%1건 줄어듭니다</translation>
+    </message>
+</context>
+<context>
+    <name>Marks</name>
+    <message>
+        <source>no answer</source>
+        <translation>응답 없음</translation>
+    </message>
+    <message>
+        <source>nothing comes</source>
+        <translation>복제 중단</translation>
+    </message>
+    <message>
+        <source>%1 writes behind</source>
+        <translation>쓰기 %1건 뒤처짐</translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>복제 지연 %1</translation>
+    </message>
+    <message>
+        <source>in step</source>
+        <translation>동기화됨</translation>
+    </message>
+    <message>
+        <source>split brain: two are active</source>
+        <translation>스플릿 브레인: 둘 다 활성</translation>
+    </message>
+    <message>
+        <source>%1, %2 left</source>
+        <translation>%1, %2 남음</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>활성</translation>
+    </message>
+    <message>
+        <source>standby</source>
+        <translation>대기</translation>
+    </message>
+    <message>
+        <source>out of view</source>
+        <translation>제외됨</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+</context>
+<context>
+    <name>Measures</name>
+    <message>
+        <source>unavailability</source>
+        <translation>비가용성</translation>
+    </message>
+    <message>
+        <source>availability</source>
+        <translation>가용성</translation>
+    </message>
+    <message>
+        <source>nines</source>
+        <translation>나인</translation>
+    </message>
+    <message>
+        <source>downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>outages</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>length of an outage</source>
+        <translation>장애 지속 시간</translation>
+    </message>
+    <message>
+        <source>time between outages</source>
+        <translation>장애 간격</translation>
+    </message>
+    <message>
+        <source>runs without an outage</source>
+        <translation>장애 없는 실행</translation>
+    </message>
+    <message>
+        <source>time to the first outage</source>
+        <translation>첫 장애까지의 시간</translation>
+    </message>
+    <message>
+        <source>time with load shed</source>
+        <translation>부하 차단 시간</translation>
+    </message>
+    <message>
+        <source>requests served</source>
+        <translation>처리된 요청</translation>
+    </message>
+    <message>
+        <source>time with a full queue</source>
+        <translation>대기열이 가득 찬 시간</translation>
+    </message>
+    <message>
+        <source>response time</source>
+        <translation>응답 시간</translation>
+    </message>
+    <message>
+        <source>failed requests</source>
+        <translation>실패한 요청</translation>
+    </message>
+    <message>
+        <source>stale reads</source>
+        <translation>오래된 값 읽기</translation>
+    </message>
+    <message>
+        <source>lost sessions</source>
+        <translation>유실된 세션</translation>
+    </message>
+    <message>
+        <source>share of sessions lost</source>
+        <translation>세션 유실 비율</translation>
+    </message>
+    <message>
+        <source>failovers</source>
+        <translation>장애 조치</translation>
+    </message>
+    <message>
+        <source>failovers that failed</source>
+        <translation>실패한 장애 조치</translation>
+    </message>
+    <message>
+        <source>failbacks</source>
+        <translation>페일백</translation>
+    </message>
+    <message>
+        <source>time in split brain</source>
+        <translation>스플릿 브레인 시간</translation>
+    </message>
+    <message>
+        <source>failovers without a failure</source>
+        <translation>고장 없이 일어난 장애 조치</translation>
+    </message>
+    <message>
+        <source>false alarms</source>
+        <translation>오탐</translation>
+    </message>
+    <message>
+        <source>time to notice a failure</source>
+        <translation>고장 감지 시간</translation>
+    </message>
+    <message>
+        <source>time to take over</source>
+        <translation>인계 시간</translation>
+    </message>
+    <message>
+        <source>time to recover</source>
+        <translation>복구 시간</translation>
+    </message>
+    <message>
+        <source>commits of unknown outcome</source>
+        <translation>결과를 알 수 없는 커밋</translation>
+    </message>
+    <message>
+        <source>writes that wait</source>
+        <translation>대기하는 쓰기</translation>
+    </message>
+    <message>
+        <source>wait of a write</source>
+        <translation>쓰기 대기 시간</translation>
+    </message>
+    <message>
+        <source>lost writes</source>
+        <translation>쓰기 유실</translation>
+    </message>
+    <message>
+        <source>writes lost at once</source>
+        <translation>한 번에 유실된 쓰기</translation>
+    </message>
+    <message>
+        <source>losses of writes</source>
+        <translation>쓰기 유실 횟수</translation>
+    </message>
+    <message>
+        <source>recovery point</source>
+        <translation>복구 시점</translation>
+    </message>
+    <message>
+        <source>losses of all data</source>
+        <translation>전체 데이터 유실 횟수</translation>
+    </message>
+    <message>
+        <source>cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>cost of purchases</source>
+        <translation>구입 비용</translation>
+    </message>
+    <message>
+        <source>running cost</source>
+        <translation>운영 비용</translation>
+    </message>
+    <message>
+        <source>cost of repairs</source>
+        <translation>수리 비용</translation>
+    </message>
+    <message>
+        <source>paid repairs</source>
+        <translation>유상 수리</translation>
+    </message>
+    <message>
+        <source>cost of downtime</source>
+        <translation>중단 비용</translation>
+    </message>
+    <message>
+        <source>cost of lost writes</source>
+        <translation>쓰기 유실 비용</translation>
+    </message>
+    <message>
+        <source>availability in service hours</source>
+        <translation>서비스 시간 중 가용성</translation>
+    </message>
+    <message>
+        <source>experiments that failed</source>
+        <translation>실패한 실험</translation>
+    </message>
+    <message>
+        <source>experiments</source>
+        <translation>실험</translation>
+    </message>
+    <message>
+        <source>members, on average</source>
+        <translation>평균 구성원 수</translation>
+    </message>
+    <message>
+        <source>pauses of members</source>
+        <translation>구성원 일시 정지</translation>
+    </message>
+    <message>
+        <source>releases undone</source>
+        <translation>롤백된 배포</translation>
+    </message>
+    <message>
+        <source>planned switchovers</source>
+        <translation>계획된 전환</translation>
+    </message>
+    <message>
+        <source>time one failure from an outage</source>
+        <translation>고장 하나면 중단되는 시간</translation>
+    </message>
+    <message>
+        <source>time at the limit of scaling</source>
+        <translation>확장 한도에 도달한 시간</translation>
+    </message>
+    <message>
+        <source>time in planned work</source>
+        <translation>계획된 작업 시간</translation>
+    </message>
+    <message>
+        <source>utilisation</source>
+        <translation>사용률</translation>
+    </message>
+    <message>
+        <source>utilisation in the busiest hour</source>
+        <translation>피크 시간 사용률</translation>
+    </message>
+    <message>
+        <source>utilisation after one failure</source>
+        <translation>고장 1회 후 사용률</translation>
+    </message>
+    <message>
+        <source>members that experiments take down</source>
+        <translation>실험으로 중단된 구성원</translation>
+    </message>
+    <message>
+        <source>work left over</source>
+        <translation>남은 작업</translation>
+    </message>
+    <message>
+        <source>share of the downtime</source>
+        <translation>중단 시간 비중</translation>
+    </message>
+    <message>
+        <source>seldom seen, share of the downtime</source>
+        <translation>드문 원인의 중단 시간 비중</translation>
+    </message>
+    <message>
+        <source>runs that meet the availability</source>
+        <translation>가용성 목표를 달성한 실행</translation>
+    </message>
+    <message>
+        <source>runs that serve enough requests</source>
+        <translation>요청 처리 목표를 달성한 실행</translation>
+    </message>
+    <message>
+        <source>runs without too long an outage</source>
+        <translation>너무 긴 장애가 없는 실행</translation>
+    </message>
+    <message>
+        <source>runs without too large a loss</source>
+        <translation>너무 큰 유실이 없는 실행</translation>
+    </message>
+    <message>
+        <source>runs that meet the recovery point</source>
+        <translation>복구 시점 목표를 달성한 실행</translation>
+    </message>
+    <message>
+        <source>runs whose experiments hold</source>
+        <translation>실험을 통과한 실행</translation>
+    </message>
+    <message>
+        <source>1 in %1</source>
+        <translation>%1번 중 1번</translation>
+    </message>
+    <message>
+        <source>%1 a year</source>
+        <translation>연간 %1</translation>
+    </message>
+    <message>
+        <source>%1 a run</source>
+        <translation>실행당 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2th percentile</source>
+        <translation>%1, %2번째 백분위수</translation>
+    </message>
+    <message>
+        <source>of</source>
+        <translation>대상</translation>
+    </message>
+    <message>
+        <source>measure</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>low</source>
+        <translation>하한</translation>
+    </message>
+    <message>
+        <source>high</source>
+        <translation>상한</translation>
+    </message>
+</context>
+<context>
+    <name>Results</name>
+    <message>
+        <source>over %1</source>
+        <translation>%1 초과</translation>
+    </message>
+    <message>
+        <source>objective: %1</source>
+        <translation>목표: %1</translation>
+    </message>
+    <message>
+        <source>What took it down</source>
+        <translation>중단 원인</translation>
+    </message>
+    <message>
+        <source>share of the downtime</source>
+        <translation>중단 시간 비중</translation>
+    </message>
+    <message>
+        <source>Odds of a year</source>
+        <translation>연간 확률</translation>
+    </message>
+    <message>
+        <source>Odds of a run</source>
+        <translation>실행당 확률</translation>
+    </message>
+    <message>
+        <source>most years have no outage</source>
+        <translation>대부분의 해에는 장애 없음</translation>
+    </message>
+    <message>
+        <source>most runs have no outage</source>
+        <translation>대부분의 실행에는 장애 없음</translation>
+    </message>
+    <message>
+        <source>how many of %1 years are down for so long</source>
+        <translation>%1년 중 그만큼 중단된 해의 수</translation>
+    </message>
+    <message>
+        <source>how many of %1 runs are down for so long</source>
+        <translation>실행 %1회 중 그만큼 중단된 횟수</translation>
+    </message>
+    <message>
+        <source>1 year in %1</source>
+        <translation>%1년 중 1년</translation>
+    </message>
+    <message>
+        <source>1 run in %1</source>
+        <translation>실행 %1회 중 1회</translation>
+    </message>
+    <message>
+        <source>has an outage</source>
+        <translation>장애 발생</translation>
+    </message>
+    <message>
+        <source>above %1</source>
+        <translation>%1 초과</translation>
+    </message>
+    <message>
+        <source>%1 outages a run</source>
+        <translation>실행당 장애 %1회</translation>
+    </message>
+    <message>
+        <source>%1 outages a year</source>
+        <translation>연간 장애 %1회</translation>
+    </message>
+    <message>
+        <source>, half of them within %1</source>
+        <translation>, 절반은 %1 이내</translation>
+    </message>
+    <message>
+        <source>Length of an outage</source>
+        <translation>장애 지속 시간</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>%1 이하</translation>
+    </message>
+    <message>
+        <source>both: %1</source>
+        <translation>둘 다: %1</translation>
+    </message>
+    <message>
+        <source>No downtime was seen.</source>
+        <translation>중단이 관찰되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>involved in %1 of the downtime (%2)</source>
+        <translation>중단 시간의 %1에 관여(%2)</translation>
+    </message>
+    <message>
+        <source>Share of %1 down a run</source>
+        <translation>실행당 중단 시간 %1 중 비중</translation>
+    </message>
+    <message>
+        <source>Share of %1 down a year</source>
+        <translation>연간 중단 시간 %1 중 비중</translation>
+    </message>
+    <message>
+        <source>SPOF</source>
+        <translation>SPOF</translation>
+    </message>
+    <message>
+        <source>without it %1</source>
+        <translation>이것이 없으면: %1</translation>
+    </message>
+    <message>
+        <source>No single point of failure.</source>
+        <translation>단일 장애점이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Alone enough to take %1 down: %2</source>
+        <translation>하나만 고장 나도 %1 서비스 중단: %2</translation>
+    </message>
+    <message>
+        <source>To see the load, give the service a workload and its servers a capacity.</source>
+        <translation>부하를 보려면 서비스에 부하를, 서버에 처리 용량을 설정하세요.</translation>
+    </message>
+    <message>
+        <source>uses %1 of its capacity</source>
+        <translation>처리 용량의 %1 사용</translation>
+    </message>
+    <message>
+        <source>of the capacity</source>
+        <translation>처리 용량 대비</translation>
+    </message>
+    <message>
+        <source>in the busiest hour; usually %1</source>
+        <translation>피크 시간 기준, 평소 %1</translation>
+    </message>
+    <message>
+        <source>The busiest part uses %1 of its capacity.</source>
+        <translation>가장 바쁜 구성 요소는 처리 용량의 %1를 사용합니다.</translation>
+    </message>
+    <message>
+        <source>After the worst single failure it would need %1.</source>
+        <translation>최악의 단일 고장 뒤에는 %1가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>at least</source>
+        <translation>최소</translation>
+    </message>
+    <message>
+        <source>nines</source>
+        <translation>나인</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>최소 %1</translation>
+    </message>
+    <message>
+        <source>%1 % available</source>
+        <translation>가용성 %1%</translation>
+    </message>
+    <message>
+        <source>so far</source>
+        <translation>현재까지</translation>
+    </message>
+    <message>
+        <source>In words</source>
+        <translation>설명</translation>
     </message>
 </context>
 <context>
@@ -555,12 +1190,164 @@
         <extracomment>a number and its unit</extracomment>
         <translation>%1%2</translation>
     </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1~%2</translation>
+    </message>
+    <message>
+        <source>en</source>
+        <extracomment>the code of this language</extracomment>
+        <translation>ko</translation>
+    </message>
 </context>
 <context>
-    <name>nines::gui::CanvasScene</name>
+    <name>WhatIfs</name>
     <message>
-        <source>no write gets through: nothing joins the two</source>
-        <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
+        <source>What if: %1</source>
+        <translation>가정 분석: %1</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>%1 제거</translation>
+    </message>
+    <message>
+        <source>One more like %1</source>
+        <translation>%1 같은 것 하나 더</translation>
+    </message>
+    <message>
+        <source>What if: a part of the catalogue</source>
+        <translation>가정 분석: 카탈로그 부품</translation>
+    </message>
+    <message>
+        <source>%1 as %2</source>
+        <translation>%1 대신 %2</translation>
+    </message>
+    <message>
+        <source>Double load</source>
+        <translation>부하 2배</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::BriefForm</name>
+    <message>
+        <source>Set %1</source>
+        <translation>%1 설정</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>이동</translation>
+    </message>
+    <message>
+        <source>Nothing is selected</source>
+        <translation>선택 항목 없음</translation>
+    </message>
+    <message>
+        <source>Click a part to see what breaks in it.</source>
+        <translation>구성 요소를 클릭하면 고장 모드가 나옵니다.</translation>
+    </message>
+    <message>
+        <source>service</source>
+        <translation>서비스</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>읽기</translation>
+    </message>
+    <message>
+        <source>such as 400/s</source>
+        <translation>예: 400/s</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>쓰기</translation>
+    </message>
+    <message>
+        <source>such as 20/s</source>
+        <translation>예: 20/s</translation>
+    </message>
+    <message>
+        <source>Objective</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>such as 99.9 %</source>
+        <translation>예: 99.9%</translation>
+    </message>
+    <message>
+        <source>Needed</source>
+        <translation>필요 수</translation>
+    </message>
+    <message>
+        <source>Takeover</source>
+        <translation>인계</translation>
+    </message>
+    <message>
+        <source>It never fails</source>
+        <translation>고장 나지 않음</translation>
+    </message>
+    <message>
+        <source>What breaks</source>
+        <translation>고장 모드</translation>
+    </message>
+    <message>
+        <source>once in</source>
+        <translation>고장 간격</translation>
+    </message>
+    <message>
+        <source>repaired in</source>
+        <translation>수리 시간</translation>
+    </message>
+    <message>
+        <source>Add a failure</source>
+        <translation>고장 모드 추가</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>랙</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>그룹</translation>
+    </message>
+    <message>
+        <source>Serves</source>
+        <translation>처리 용량</translation>
+    </message>
+    <message>
+        <source>such as 250/s</source>
+        <translation>예: 250/s</translation>
+    </message>
+    <message>
+        <source>A change applies to</source>
+        <translation>변경 적용 대상</translation>
+    </message>
+    <message>
+        <source>all %1 alike</source>
+        <translation>같은 %1개 모두</translation>
+    </message>
+    <message>
+        <source>this one only</source>
+        <translation>이것만</translation>
+    </message>
+    <message>
+        <source>%1 things</source>
+        <translation>항목 %1개</translation>
+    </message>
+    <message>
+        <source>Under All properties a value is written to all of them.</source>
+        <translation>&apos;모든 속성&apos;에서 입력한 값은 선택한 모두에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>What if…</source>
+        <translation>가정 분석…</translation>
     </message>
 </context>
 <context>
@@ -652,36 +1439,32 @@
         <translation>구성원 연결</translation>
     </message>
     <message>
-        <source>Next: who serves them? Drag a part here</source>
-        <translation>다음: 서버를 끌어다 놓기</translation>
-    </message>
-    <message>
-        <source>Nothing here can fail. Add the usual failures</source>
-        <translation>고장 날 수 있는 구성 요소가 없습니다. 기본 고장 모드 추가</translation>
-    </message>
-    <message>
-        <source>Add the usual failures</source>
-        <translation>기본 고장 모드 추가</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>다음 단계</translation>
-    </message>
-    <message>
-        <source>Next: who asks? Add users</source>
-        <translation>다음: 클라이언트 추가</translation>
-    </message>
-    <message>
-        <source>Next: who serves? Group the servers</source>
-        <translation>다음: 서버를 그룹으로 묶기</translation>
-    </message>
-    <message>
-        <source>Next: say who uses it. Add a service</source>
-        <translation>다음: 서비스 추가</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>이름</translation>
+    </message>
+    <message>
+        <source>One more like %1</source>
+        <translation>%1 같은 것 하나 더</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>users</source>
+        <translation>사용자</translation>
+    </message>
+    <message>
+        <source>A table aligns its parts by itself. Draw, Place parts freely ends that.</source>
+        <translation>표에서는 구성 요소가 자동 정렬됩니다. 해제하려면 &apos;그리기&apos;에서 &apos;자유 배치&apos;를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Place parts freely</source>
+        <translation>자유 배치</translation>
+    </message>
+    <message>
+        <source>That does not fit this design: %1.</source>
+        <translation>이 설계에는 추가할 수 없습니다: %1.</translation>
     </message>
 </context>
 <context>
@@ -736,10 +1519,6 @@
     <message>
         <source>as needed</source>
         <translation>필요한 만큼</translation>
-    </message>
-    <message>
-        <source>runs of 1 year each</source>
-        <translation>1년짜리 실행 횟수</translation>
     </message>
     <message>
         <source>Number of runs</source>
@@ -830,10 +1609,6 @@
         <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 구성 요소는 같은 시각에 고장 났습니다.</translation>
     </message>
     <message>
-        <source>Two designs or more, side by side</source>
-        <translation>여러 설계를 나란히 비교</translation>
-    </message>
-    <message>
         <source>no difference</source>
         <translation>차이 없음</translation>
     </message>
@@ -885,6 +1660,81 @@
         <source>%1 has prices in %2, %3 in %4: write all in one currency.</source>
         <translation>%1의 가격은 %2, %3의 가격은 %4입니다. 통화를 하나로 맞추세요.</translation>
     </message>
+    <message>
+        <source>Comparison</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>요약</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>All figures</source>
+        <translation>모든 수치</translation>
+    </message>
+    <message>
+        <source>Add a design</source>
+        <translation>설계 추가</translation>
+    </message>
+    <message>
+        <source>Years</source>
+        <translation>연수</translation>
+    </message>
+    <message>
+        <source>All designs</source>
+        <translation>모든 설계</translation>
+    </message>
+    <message>
+        <source>Press Compare.</source>
+        <translation>&apos;비교&apos;를 클릭하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Diagram</name>
+    <message>
+        <source>%1 shards</source>
+        <translation>샤드 %1개</translation>
+    </message>
+    <message>
+        <source>single</source>
+        <translation>단일</translation>
+    </message>
+    <message>
+        <source>primary and copy</source>
+        <translation>프라이머리와 복제본</translation>
+    </message>
+    <message>
+        <source>primary, %1 copies</source>
+        <translation>프라이머리, 복제본 %1개</translation>
+    </message>
+    <message>
+        <source>%1 active, %2 standby</source>
+        <translation>활성 %1개, 대기 %2개</translation>
+    </message>
+    <message>
+        <source>all %1 needed</source>
+        <translation>%1개 모두 필요</translation>
+    </message>
+    <message>
+        <source>%1 of %2 needed</source>
+        <translation>%2개 중 %1개 필요</translation>
+    </message>
+    <message>
+        <source>no write gets through: nothing joins the two</source>
+        <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
+    </message>
+    <message>
+        <source>never fails</source>
+        <translation>고장 없음</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>위치: %1</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::Document</name>
@@ -895,6 +1745,69 @@
     <message>
         <source>Typing</source>
         <translation>입력</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExactView</name>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Solve &amp;exactly</source>
+        <translation>정확한 값 계산(&amp;E)</translation>
+    </message>
+    <message>
+        <source>The Markov chain of the same model is solved…</source>
+        <translation>같은 모델의 마르코프 연쇄를 계산하는 중…</translation>
+    </message>
+    <message>
+        <source>Not solved: %1</source>
+        <translation>계산할 수 없음: %1</translation>
+    </message>
+    <message>
+        <source>Something is wrong with the topology: see the problems.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Exact</source>
+        <translation>정확한 값</translation>
+    </message>
+    <message>
+        <source>service</source>
+        <translation>서비스</translation>
+    </message>
+    <message>
+        <source>measure</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>exact</source>
+        <translation>정확한 값</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>시뮬레이션</translation>
+    </message>
+    <message>
+        <source>within the interval</source>
+        <translation>구간 안</translation>
+    </message>
+    <message>
+        <source>Where all times are exponential, the Markov chain gives the figures without chance.</source>
+        <translation>모든 시간이 지수 분포를 따르면 마르코프 체인으로 난수 없이 정확한 값을 구합니다.</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>예</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>아니요</translation>
+    </message>
+    <message>
+        <source>%1 states, in the long run. A simulation from new until a horizon differs by its beginning.</source>
+        <translation>상태 %1개, 장기 평균입니다. 시뮬레이션은 모두 새것일 때 시작하므로 초기 구간만큼 다릅니다.</translation>
     </message>
 </context>
 <context>
@@ -958,10 +1871,6 @@
 </context>
 <context>
     <name>nines::gui::LessonsPage</name>
-    <message>
-        <source>Guided lessons: predict, run, explain</source>
-        <translation>단계별 실습: 예측하고, 실행하고, 설명하기</translation>
-    </message>
     <message>
         <source>Gallery of the library</source>
         <translation>라이브러리 갤러리</translation>
@@ -1030,10 +1939,6 @@
         <translation>실습</translation>
     </message>
     <message>
-        <source>Properties</source>
-        <translation>속성</translation>
-    </message>
-    <message>
         <source>Text</source>
         <translation>텍스트</translation>
     </message>
@@ -1056,10 +1961,6 @@
     <message>
         <source>problem</source>
         <translation>문제</translation>
-    </message>
-    <message>
-        <source>what to write</source>
-        <translation>수정 방법</translation>
     </message>
     <message>
         <source>Problems</source>
@@ -1088,10 +1989,6 @@
     <message>
         <source>Canvas; the outline has the same as a table</source>
         <translation>캔버스. 같은 내용이 개요에 표로 있습니다</translation>
-    </message>
-    <message>
-        <source>Parts: drag them onto the canvas, or press Enter</source>
-        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
     </message>
     <message>
         <source>&amp;New</source>
@@ -1152,10 +2049,6 @@
     <message>
         <source>Data (*.csv);;JSON (*.json)</source>
         <translation>데이터 (*.csv);;JSON (*.json)</translation>
-    </message>
-    <message>
-        <source>&amp;Print the drawing…</source>
-        <translation>구성도 인쇄(&amp;P)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -1394,10 +2287,6 @@
         <translation>도움말(&amp;H)</translation>
     </message>
     <message>
-        <source>Tools</source>
-        <translation>도구</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>저장</translation>
     </message>
@@ -1466,26 +2355,6 @@
         <translation>%1: 지금 쓰인 텍스트로는 할 수 없습니다. 텍스트에서 직접 고치세요.</translation>
     </message>
     <message>
-        <source>Ready-made, with the usual failures</source>
-        <translation>기본 고장 모드가 있는 템플릿</translation>
-    </message>
-    <message>
-        <source>web servers</source>
-        <translation>웹 서버</translation>
-    </message>
-    <message>
-        <source>load balancer pair</source>
-        <translation>로드 밸런서 한 쌍</translation>
-    </message>
-    <message>
-        <source>database pair</source>
-        <translation>데이터베이스 한 쌍</translation>
-    </message>
-    <message>
-        <source>Kubernetes deployment</source>
-        <translation>Kubernetes Deployment</translation>
-    </message>
-    <message>
         <source>&amp;Presentation</source>
         <translation>발표 모드(&amp;P)</translation>
     </message>
@@ -1540,6 +2409,200 @@
     <message>
         <source>alert</source>
         <translation>경보</translation>
+    </message>
+    <message>
+        <source>%1: that design does not work. %2</source>
+        <translation>%1: 이 설계는 동작하지 않습니다. %2</translation>
+    </message>
+    <message>
+        <source>&amp;Print…</source>
+        <translation>인쇄(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Place parts &amp;freely</source>
+        <translation>자유 배치(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;One more like this</source>
+        <translation>같은 것 하나 더(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Brie&amp;f</source>
+        <translation>주요 속성(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>문제 없음</translation>
+    </message>
+    <message>
+        <source>%1 parts, %2 of them in stacks</source>
+        <translation>구성 요소 %1개, 그중 %2개는 겹쳐 표시</translation>
+    </message>
+    <message>
+        <source>Brief</source>
+        <translation>주요 속성</translation>
+    </message>
+    <message>
+        <source>All properties</source>
+        <translation>모든 속성</translation>
+    </message>
+    <message>
+        <source>%1; ranges are 95 % sure</source>
+        <translation>%1, 범위는 95% 신뢰 구간</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::NextStepBar</name>
+    <message>
+        <source>Add both</source>
+        <translation>둘 다 추가</translation>
+    </message>
+    <message>
+        <source>Next: who asks?</source>
+        <translation>다음: 요청할 사용자가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Add users</source>
+        <translation>사용자 추가</translation>
+    </message>
+    <message>
+        <source>Next: who serves them?</source>
+        <translation>다음: 요청을 처리할 서버가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>서버 추가</translation>
+    </message>
+    <message>
+        <source>Next: which servers stand in for each other?</source>
+        <translation>다음: 서로 대신할 서버를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Group the servers</source>
+        <translation>서버를 그룹으로 묶기</translation>
+    </message>
+    <message>
+        <source>Next: which way do the requests take?</source>
+        <translation>다음: 요청이 지나는 경로를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Add a service</source>
+        <translation>서비스 추가</translation>
+    </message>
+    <message>
+        <source>Next: nothing here can fail. Real servers do.</source>
+        <translation>다음: 아직 고장 모드가 없습니다. 실제 서버는 고장 납니다.</translation>
+    </message>
+    <message>
+        <source>Add the usual failures</source>
+        <translation>기본 고장 모드 추가</translation>
+    </message>
+    <message>
+        <source>Next: your racks never fail. Real ones lose power.</source>
+        <translation>다음: 랙에 고장 모드가 없습니다. 실제 랙은 전원이 끊기기도 합니다.</translation>
+    </message>
+    <message>
+        <source>Let the power fail</source>
+        <translation>전원 고장 추가</translation>
+    </message>
+    <message>
+        <source>Next: how good is good enough?</source>
+        <translation>다음: 가용성 목표를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Ask for 99.9 %</source>
+        <translation>목표 99.9% 설정</translation>
+    </message>
+    <message>
+        <source>(%1 more)</source>
+        <translation>(외 %1건)</translation>
+    </message>
+    <message>
+        <source>The failure rates are ours: a configuration does not tell them.</source>
+        <translation>설정 파일에는 고장률이 없어 nines의 기본값을 썼습니다.</translation>
+    </message>
+    <message>
+        <source>Look at them</source>
+        <translation>살펴보기</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>다음 단계</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>나중에</translation>
+    </message>
+    <message>
+        <source>Next: who asks, and who answers?</source>
+        <translation>다음: 요청하는 쪽과 응답하는 쪽을 추가하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Palette</name>
+    <message>
+        <source>Parts: drag them onto the canvas, or press Enter</source>
+        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
+    </message>
+    <message>
+        <source>Ready-made, with the usual failures</source>
+        <translation>기본 고장 모드가 있는 템플릿</translation>
+    </message>
+    <message>
+        <source>Ready-made</source>
+        <translation>템플릿</translation>
+    </message>
+    <message>
+        <source>Balancer pair</source>
+        <translation>로드 밸런서 쌍</translation>
+    </message>
+    <message>
+        <source>Web servers</source>
+        <translation>웹 서버</translation>
+    </message>
+    <message>
+        <source>Database pair</source>
+        <translation>데이터베이스 쌍</translation>
+    </message>
+    <message>
+        <source>Parts</source>
+        <translation>구성 요소</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>사용자</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>스위치</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>스토리지</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>더 보기…</translation>
+    </message>
+    <message>
+        <source>Places</source>
+        <translation>위치</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>랙</translation>
+    </message>
+    <message>
+        <source>Its power fails once in 3 years. It takes its share of each group.</source>
+        <translation>전원이 3년에 1회 고장 납니다. 각 그룹의 구성원을 나누어 받습니다.</translation>
     </message>
 </context>
 <context>
@@ -1661,34 +2724,6 @@
         <translation>실행 %1: %2 뒤에 서비스가 중단됩니다.</translation>
     </message>
     <message>
-        <source>active</source>
-        <translation>활성</translation>
-    </message>
-    <message>
-        <source>standby</source>
-        <translation>대기</translation>
-    </message>
-    <message>
-        <source>out of view</source>
-        <translation>제외됨</translation>
-    </message>
-    <message>
-        <source>%1 writes behind</source>
-        <translation>쓰기 %1건 뒤처짐</translation>
-    </message>
-    <message>
-        <source>lag %1</source>
-        <translation>복제 지연 %1</translation>
-    </message>
-    <message>
-        <source>in step</source>
-        <translation>동기화됨</translation>
-    </message>
-    <message>
-        <source>%1/s</source>
-        <translation>%1/s</translation>
-    </message>
-    <message>
         <source>available</source>
         <translation>정상</translation>
     </message>
@@ -1717,16 +2752,31 @@
         <translation>실행 1회를 지켜봅니다. 구성 요소를 클릭하면 고장 내거나 수리하거나 연결을 끊을 수 있습니다.</translation>
     </message>
     <message>
-        <source>no answer</source>
-        <translation>응답 없음</translation>
+        <source>Cut the link to %1</source>
+        <translation>%1 쪽 링크 끊기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Problems</name>
+    <message>
+        <source>Show it in the text</source>
+        <translation>텍스트에서 보기</translation>
     </message>
     <message>
-        <source>nothing comes</source>
-        <translation>복제 중단</translation>
+        <source>Write %1</source>
+        <translation>%1 입력</translation>
     </message>
     <message>
-        <source>%1, %2 left</source>
-        <translation>%1, %2 남음</translation>
+        <source>Link the others too</source>
+        <translation>나머지도 연결</translation>
+    </message>
+    <message>
+        <source>Make it single</source>
+        <translation>단일 구성으로 변경</translation>
+    </message>
+    <message>
+        <source>Take out %1</source>
+        <translation>%1 제거</translation>
     </message>
 </context>
 <context>
@@ -1811,50 +2861,37 @@
     </message>
 </context>
 <context>
+    <name>nines::gui::ResultDrawing</name>
+    <message>
+        <source>Run to see what takes it down.</source>
+        <translation>실행하면 중단 원인이 나옵니다.</translation>
+    </message>
+    <message>
+        <source>Run to see the load.</source>
+        <translation>실행하면 부하가 나옵니다.</translation>
+    </message>
+    <message>
+        <source>The result on the drawing</source>
+        <translation>구성도에 표시한 결과</translation>
+    </message>
+    <message>
+        <source>Share of its capacity that a part uses</source>
+        <translation>구성 요소의 처리 용량 대비 사용률</translation>
+    </message>
+    <message>
+        <source>Share of the downtime that a part is involved in</source>
+        <translation>구성 요소가 관여한 중단 시간의 비중</translation>
+    </message>
+    <message>
+        <source>under %1</source>
+        <translation>%1 미만</translation>
+    </message>
+</context>
+<context>
     <name>nines::gui::ResultsPage</name>
-    <message>
-        <source>no downtime is possible: what it needs does not fail</source>
-        <translation>중단되지 않습니다. 의존하는 구성 요소에 고장 모드가 없습니다</translation>
-    </message>
-    <message>
-        <source>seldom seen: %1, once in %2, about %3 of the downtime</source>
-        <translation>거의 나타나지 않음: %1, %2에 1회, 중단 시간의 약 %3</translation>
-    </message>
-    <message>
-        <source>&amp;Runs</source>
-        <translation>실행 횟수(&amp;R)</translation>
-    </message>
-    <message>
-        <source>as needed</source>
-        <translation>필요한 만큼</translation>
-    </message>
-    <message>
-        <source>of</source>
-        <translation>기간</translation>
-    </message>
-    <message>
-        <source>see&amp;d</source>
-        <translation>시드(&amp;D)</translation>
-    </message>
     <message>
         <source>Service</source>
         <translation>서비스</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>시작(&amp;S)</translation>
-    </message>
-    <message>
-        <source>S&amp;top</source>
-        <translation>정지(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Solve &amp;exactly</source>
-        <translation>정확한 값 계산(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>요약</translation>
     </message>
     <message>
         <source>All figures</source>
@@ -1865,198 +2902,8 @@
         <translation>정확한 값</translation>
     </message>
     <message>
-        <source>measure</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>low</source>
-        <translation>하한</translation>
-    </message>
-    <message>
-        <source>high</source>
-        <translation>상한</translation>
-    </message>
-    <message>
-        <source>service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>exact</source>
-        <translation>정확한 값</translation>
-    </message>
-    <message>
-        <source>simulated</source>
-        <translation>시뮬레이션</translation>
-    </message>
-    <message>
-        <source>within the interval</source>
-        <translation>구간 안</translation>
-    </message>
-    <message>
-        <source>Nines</source>
-        <translation>나인</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>진행</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>정지</translation>
-    </message>
-    <message>
-        <source>The Markov chain of the same model is solved…</source>
-        <translation>같은 모델의 마르코프 연쇄를 계산하는 중…</translation>
-    </message>
-    <message>
-        <source>Not solved: %1</source>
-        <translation>계산할 수 없음: %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is no horizon: write 1y, 90d or 12h</source>
-        <translation>&quot;%1&quot; 값은 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
-    </message>
-    <message>
         <source>Something is wrong with the topology: see the problems.</source>
         <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Go o&amp;n</source>
-        <translation>계속(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>일시 정지(&amp;P)</translation>
-    </message>
-    <message>
-        <source>compiling…</source>
-        <translation>컴파일 중…</translation>
-    </message>
-    <message>
-        <source>stopped after %1 of %2 runs</source>
-        <translation>%2회 중 %1회에서 정지</translation>
-    </message>
-    <message>
-        <source>%1 runs</source>
-        <translation>실행 %1회</translation>
-    </message>
-    <message>
-        <source>paused at %1 runs</source>
-        <translation>%1회에서 일시 정지</translation>
-    </message>
-    <message>
-        <source>%1 runs, %2 left</source>
-        <translation>실행 %1회, %2 남음</translation>
-    </message>
-    <message>
-        <source>nines&lt;br/&gt;Press Start to simulate the topology.</source>
-        <translation>나인&lt;br/&gt;시작을 클릭하면 토폴로지를 시뮬레이션합니다.</translation>
-    </message>
-    <message>
-        <source>nines, %1 to %2</source>
-        <translation>%1~%2 나인</translation>
-    </message>
-    <message>
-        <source>nines at least</source>
-        <translation>나인 이상</translation>
-    </message>
-    <message>
-        <source>above %1</source>
-        <translation>%1 초과</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>가용성</translation>
-    </message>
-    <message>
-        <source>downtime</source>
-        <translation>중단 시간</translation>
-    </message>
-    <message>
-        <source>none was seen</source>
-        <translation>관찰되지 않음</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a year</source>
-        <translation>연간 &lt;b&gt;%1&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a run</source>
-        <translation>실행당 &lt;b&gt;%1&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a run</source>
-        <comment>times</comment>
-        <translation>실행당 &lt;b&gt;%1회&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a year</source>
-        <comment>times</comment>
-        <translation>연간 &lt;b&gt;%1회&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>%1 of it is by sets of failures that were not foreseen: others may be missing, and the interval too narrow</source>
-        <translation>그중 %1는 예상하지 못한 고장 조합 때문입니다. 빠진 조합이 더 있을 수 있어 구간이 너무 좁을 수 있습니다</translation>
-    </message>
-    <message>
-        <source>one year in %1 has an outage</source>
-        <translation>%1년 중 1년꼴로 장애 발생</translation>
-    </message>
-    <message>
-        <source>one run in %1 has an outage</source>
-        <translation>실행 %1회 중 1회꼴로 장애 발생</translation>
-    </message>
-    <message>
-        <source>one year in 20 above %1</source>
-        <translation>20년 중 1년은 %1 초과</translation>
-    </message>
-    <message>
-        <source>one run in 20 above %1</source>
-        <translation>실행 20회 중 1회는 %1 초과</translation>
-    </message>
-    <message>
-        <source>outages</source>
-        <translation>장애</translation>
-    </message>
-    <message>
-        <source>half shorter than %1</source>
-        <translation>절반은 %1보다 짧음</translation>
-    </message>
-    <message>
-        <source>served</source>
-        <translation>처리됨</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>응답 시간</translation>
-    </message>
-    <message>
-        <source>failovers</source>
-        <translation>장애 조치</translation>
-    </message>
-    <message>
-        <source>%1 a year of %2</source>
-        <translation>%2, 연간 %1회</translation>
-    </message>
-    <message>
-        <source>%1 a run of %2</source>
-        <translation>%2, 실행당 %1회</translation>
-    </message>
-    <message>
-        <source>lost writes</source>
-        <translation>쓰기 유실</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a year of %2</source>
-        <translation>%2, 연간 &lt;b&gt;%1&lt;/b&gt;건</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; a run of %2</source>
-        <translation>%2, 실행당 &lt;b&gt;%1&lt;/b&gt;건</translation>
     </message>
     <message>
         <source>The topology has changed since: start again.</source>
@@ -2065,34 +2912,6 @@
     <message>
         <source>The settings have changed since: start again.</source>
         <translation>그 뒤에 설정이 바뀌었습니다. 다시 시작하세요.</translation>
-    </message>
-    <message>
-        <source>yes</source>
-        <translation>예</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>아니요</translation>
-    </message>
-    <message>
-        <source>unavailability</source>
-        <translation>비가용성</translation>
-    </message>
-    <message>
-        <source>nines</source>
-        <translation>나인</translation>
-    </message>
-    <message>
-        <source>outages a year</source>
-        <translation>연간 장애 횟수</translation>
-    </message>
-    <message>
-        <source>failed requests a year</source>
-        <translation>연간 요청 실패</translation>
-    </message>
-    <message>
-        <source>%1 states, in the long run. A simulation from new until a horizon differs by its beginning.</source>
-        <translation>상태 %1개, 장기 평균입니다. 시뮬레이션은 모두 새것일 때 시작하므로 초기 구간만큼 다릅니다.</translation>
     </message>
     <message>
         <source>There is no result yet.</source>
@@ -2113,16 +2932,66 @@
         <translation>차트 저장</translation>
     </message>
     <message>
-        <source>so the interval is too narrow: simulate more runs</source>
-        <translation>그래서 구간이 너무 좁습니다. 실행 횟수를 늘리세요</translation>
+        <source>Summary</source>
+        <translation>요약</translation>
     </message>
     <message>
-        <source>%1 of %2 runs make most of the downtime: rarer, longer outages may be missing, and the interval too narrow. Simulate more runs.</source>
-        <translation>실행 %2회 가운데 %1회가 중단 시간의 대부분을 차지합니다. 더 드물고 긴 장애가 빠져 구간이 너무 좁을 수 있습니다. 실행 횟수를 늘리세요.</translation>
+        <source>What takes it down</source>
+        <translation>중단 원인</translation>
     </message>
     <message>
-        <source>cost</source>
-        <translation>비용</translation>
+        <source>Single points of failure</source>
+        <translation>단일 장애점</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>부하</translation>
+    </message>
+    <message>
+        <source>Plain</source>
+        <translation>구성도만</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>How many nines will it have?</source>
+        <translation>가용성은 몇 나인일까요?</translation>
+    </message>
+    <message>
+        <source>Press Run. nines simulates thousands of years of the design, and tells how long it is down and why.</source>
+        <translation>&apos;실행&apos;을 클릭하세요. 설계를 수천 년 동안 시뮬레이션해 중단 시간과 원인을 보여 줍니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::RoomView</name>
+    <message>
+        <source>There is no result yet.</source>
+        <translation>아직 결과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2. Arrow keys turn, Ctrl+P prints, Esc returns.</source>
+        <translation>%1/%2쪽. 화살표 키: 넘기기, Ctrl+P: 인쇄, Esc: 돌아가기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::RunControls</name>
+    <message>
+        <source>S&amp;top</source>
+        <translation>정지(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>진행</translation>
+    </message>
+    <message>
+        <source>as needed</source>
+        <translation>필요한 만큼</translation>
     </message>
     <message>
         <source>as if nobody to&amp;uched it</source>
@@ -2132,16 +3001,56 @@
         <source>Without planned work, mistakes, surges and growth: failures alone</source>
         <translation>계획된 작업, 실수, 부하 급증과 증가 없이 고장만 시뮬레이션합니다</translation>
     </message>
+    <message>
+        <source>&amp;Runs</source>
+        <translation>실행 횟수(&amp;R)</translation>
+    </message>
+    <message>
+        <source>of</source>
+        <translation>기간</translation>
+    </message>
+    <message>
+        <source>see&amp;d</source>
+        <translation>시드(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>시작(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is no horizon: write 1y, 90d or 12h</source>
+        <translation>&quot;%1&quot; 값은 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
+    </message>
+    <message>
+        <source>Go o&amp;n</source>
+        <translation>계속(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>일시 정지(&amp;P)</translation>
+    </message>
+    <message>
+        <source>compiling…</source>
+        <translation>컴파일 중…</translation>
+    </message>
+    <message>
+        <source>paused at %1 runs</source>
+        <translation>%1회에서 일시 정지</translation>
+    </message>
+    <message>
+        <source>%1 runs</source>
+        <translation>실행 %1회</translation>
+    </message>
+    <message>
+        <source>%1 runs, %2 left</source>
+        <translation>실행 %1회, %2 남음</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::StartPage</name>
     <message>
         <source>Draw a topology</source>
         <translation>토폴로지 그리기</translation>
-    </message>
-    <message>
-        <source>Drag parts onto an empty canvas, and link them</source>
-        <translation>빈 캔버스에 구성 요소를 끌어다 놓고 연결합니다</translation>
     </message>
     <message>
         <source>Open a file</source>
@@ -2156,20 +3065,8 @@
         <translation>실습 시작</translation>
     </message>
     <message>
-        <source>Predict, watch it fail, explain; and all topologies of the library</source>
-        <translation>예측하고, 고장을 지켜보고, 설명합니다. 라이브러리의 모든 토폴로지도 있습니다</translation>
-    </message>
-    <message>
         <source>How many nines will it have?</source>
         <translation>가용성은 몇 나인일까요?</translation>
-    </message>
-    <message>
-        <source>Opened lately</source>
-        <translation>최근에 연 파일</translation>
-    </message>
-    <message>
-        <source>Examples, simulated just now</source>
-        <translation>예제와 시뮬레이션 결과</translation>
     </message>
     <message>
         <source>%1 nines</source>
@@ -2180,8 +3077,48 @@
         <translation>설정 파일 가져오기</translation>
     </message>
     <message>
-        <source>A haproxy.cfg: who serves, and how soon a failure is noticed</source>
-        <translation>haproxy.cfg의 서버와 헬스 체크 설정을 가져옵니다</translation>
+        <source>not found; a click removes it</source>
+        <translation>찾을 수 없음. 클릭하면 제거</translation>
+    </message>
+    <message>
+        <source>Recent files</source>
+        <translation>최근 파일</translation>
+    </message>
+    <message>
+        <source>Or begin with an example</source>
+        <translation>또는 예제로 시작</translation>
+    </message>
+    <message>
+        <source>Start on an empty canvas</source>
+        <translation>빈 캔버스에서 시작</translation>
+    </message>
+    <message>
+        <source>A haproxy.cfg</source>
+        <translation>haproxy.cfg 파일</translation>
+    </message>
+    <message>
+        <source>Guess, then watch it fail</source>
+        <translation>예측하고 고장 지켜보기</translation>
+    </message>
+    <message>
+        <source>nines</source>
+        <translation>나인</translation>
+    </message>
+    <message>
+        <source>down %1 a year</source>
+        <translation>연간 중단 %1</translation>
+    </message>
+    <message>
+        <source>One server</source>
+        <translation>서버 1대</translation>
+    </message>
+    <message>
+        <source>Two servers, one takes over</source>
+        <translation>서버 2대, 1대가 이어받음</translation>
+    </message>
+    <message>
+        <source>Web shop, two of everything</source>
+        <translation>모두 이중화한 쇼핑몰</translation>
     </message>
 </context>
 <context>
@@ -2295,14 +3232,6 @@
     <message>
         <source>SPOF</source>
         <translation>SPOF</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::SummaryView</name>
-    <message>
-        <source>en</source>
-        <extracomment>the language of the summary: en or ko</extracomment>
-        <translation>ko</translation>
     </message>
 </context>
 <context>

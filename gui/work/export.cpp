@@ -4,13 +4,23 @@
 #include <stdexcept>
 
 #include <QDir>
+#include <QFileInfo>
 #include <QPainter>
 
-#include "gui/canvas/canvas.hpp"
 #include "gui/charts/draw.hpp"
 #include "gui/work/task.hpp"
+#include "topologies/loading/load.hpp"
 
 namespace nines::gui {
+
+void save_diagram(Diagram& diagram, const QString& path, const QString& title) {
+  const QRectF box({}, diagram.drawn().size() + QSizeF(60, 60));
+  save_picture(path, box.size().toSize(), title, [&](QPainter& painter) {
+    painter.fillRect(box, diagram.theme().surface);
+    diagram.paint_into(painter, box, 1.0);
+  });
+}
+
 void export_charts(const QString& path, const QString& folder, const Theme& theme) {
   const Loaded loaded = load_topology_file(path.toStdString());
   if (!loaded.topology) throw std::runtime_error(render(loaded.diagnostics, loaded.source));
@@ -30,17 +40,11 @@ void export_charts(const QString& path, const QString& folder, const Theme& them
       }
     }
   }
-  Document document;
-  document.open(path);
-  CanvasScene scene(document);
-  scene.set_theme(theme);
-  const QRectF box = scene.drawn().adjusted(-30, -30, 30, 30);
+  Diagram diagram;
+  diagram.set_theme(theme);
+  diagram.draw({loaded.topology, positions_of(*loaded.topology, loaded.root)});
   for (const char* ending : {".png", ".svg", ".pdf"}) {
-    save_picture(folder + "/topology" + ending, box.size().toSize(), document.name(),
-                 [&](QPainter& painter) {
-                   painter.setRenderHint(QPainter::Antialiasing);
-                   scene.render(&painter, QRectF(QPointF(), box.size()), box);
-                 });
+    save_diagram(diagram, folder + "/topology" + ending, QFileInfo(path).fileName());
   }
 }
 

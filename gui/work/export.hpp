@@ -3,9 +3,12 @@
 
 #include <QString>
 
-#include "gui/look/theme.hpp"
+#include "gui/diagram/diagram.hpp"
 
 namespace nines::gui {
+
+/// As PNG, SVG or PDF. Throws std::runtime_error.
+void save_diagram(Diagram& diagram, const QString& path, const QString& title);
 
 /// Simulates a topology as `nines run` does, and writes all its charts and its drawing into a
 /// folder; without a display, too. Throws std::runtime_error.

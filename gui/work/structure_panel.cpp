@@ -4,11 +4,12 @@
 #include <cmath>
 
 #include <QEvent>
-#include <QHBoxLayout>
-#include <QHeaderView>
 #include <QVBoxLayout>
 
+#include "gui/look/flow_layout.hpp"
 #include "gui/look/words.hpp"
+#include "gui/results/figures_table.hpp"
+#include "studies/cli/summary/headline.hpp"
 
 namespace nines::gui {
 namespace {
@@ -25,25 +26,22 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   start_ = new QPushButton;
   start_->setObjectName("find-spofs");
   what_ = new QComboBox;
+  what_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   services_ = new QComboBox;
   note_ = new QLabel;
   note_->setWordWrap(true);
-  cuts_ = new QTableWidget(0, 3);
-  cuts_->setObjectName("cuts");
-  cuts_->verticalHeader()->hide();
-  cuts_->setSelectionBehavior(QAbstractItemView::SelectRows);
+  cuts_ = make_table("cuts", 3);
   cuts_->setSelectionMode(QAbstractItemView::SingleSelection);
-  cuts_->setAlternatingRowColors(true);
-  cuts_->horizontalHeader()->setStretchLastSection(true);
-  auto* bar = new QHBoxLayout;
+  auto* bar = new FlowLayout;
   bar->addWidget(start_);
   bar->addWidget(what_);
   bar->addWidget(services_);
-  bar->addWidget(note_, 1);
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(6, 4, 6, 4);
+  layout->setContentsMargins(2 * kSpace, kSpace, kSpace, 0);
   layout->addLayout(bar);
+  layout->addWidget(note_);
   layout->addWidget(cuts_, 1);
+  layout->addStretch();
   texts_.set([this] {
     start_->setText(found_.empty() ? tr("Find single points of failure") : tr("Clear"));
     const int row = std::max(0, what_->currentIndex());
@@ -129,6 +127,7 @@ void StructurePanel::show_found() {
   cuts_->setRowCount(0);
   const Structure* s = now();
   services_->setVisible(found_.size() > 1);
+  cuts_->setVisible(s != nullptr);
   if (s == nullptr) {
     note_->setText(
         tr("What fails alone or together and takes the service down, from the drawing "
@@ -205,32 +204,24 @@ void StructurePanel::mark() {
   if (s == nullptr || marking_) return;
   marking_ = true;
   scene_.clear_marks();
-  const Theme& theme = scene_.theme();
   const auto mark_element = [&](std::size_t e, const Mark& mark) {
     scene_.mark(thing_of(s->elements[e]), mark);
   };
   if (show_ == Show::importance) {
-    double most = 0.0;
-    for (const Importance& m : s->importance) most = std::max(most, m.criticality);
     for (std::size_t e = 0; e < s->importance.size(); ++e) {
-      const double share = most > 0 ? s->importance[e].criticality / most : 0.0;
-      Mark mark;
-      mark.color = share > 0.5 ? theme.bad : share > 0.05 ? theme.warm : theme.line;
-      mark.fill = 0.6 * share;
-      mark.caption = quantity(s->importance[e].criticality, Quantity::share);
-      mark_element(e, mark);
+      const double share = s->importance[e].criticality;
+      mark_element(e, {look_of_step(cli::step_of_share(share)), share_text(share)});
     }
   } else if (show_ == Show::points) {
     for (const SinglePoint& point : s->single_points) {
-      mark_element(point.element, {theme.bad, QStringLiteral("!"), tr("SPOF"), 0.25, false});
+      mark_element(point.element, {Mark::Look::down, tr("SPOF")});
     }
   }
   const int row = cuts_->currentRow();
   if (show_ == Show::cuts && row >= 0) {
     const auto i = cuts_->item(row, 0)->data(Qt::UserRole).toULongLong();
-    const auto size = s->cuts.sets[i].size();
     for (const std::uint32_t e : s->cuts.sets[i]) {
-      mark_element(e, {theme.bad, QString::number(size), {}, 0.3, false});
+      mark_element(e, {Mark::Look::down});
     }
   }
   marking_ = false;

@@ -265,6 +265,8 @@ std::string report_html(const ReportParts& parts) {
       escaped(title) + "</title>\n<style>" + kStyle + "</style>\n</head>\n<body>\n<main>\n";
   out += "<h1>" + escaped(title) + "</h1>\n";
   if (parts.summary) out += summary_html(*parts.summary);
+  if (!parts.picture.empty())
+    out += "<figure data-key=\"drawing\">" + parts.picture + "</figure>\n";
   out += fmt::format(
       "<p class=\"sub\">{} design{} of {} · runs of {} · seed {} · {:.4g} % intervals, simulation "
       "error only</p>\n",

@@ -18,6 +18,7 @@ struct ReportParts {
   std::vector<std::string> commands;  ///< that make it again
   std::string machine;
   std::optional<RunSummary> summary = {};  ///< of a single run
+  std::string picture = {};                ///< the same: its result on the drawing
 };
 
 /// Text, tables and figures; reads well printed, on a light and on a dark ground. No script,

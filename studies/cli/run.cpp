@@ -13,6 +13,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
+#include "studies/cli/picture.hpp"
 #include "studies/cli/progress.hpp"
 #include "studies/cli/refusal.hpp"
 #include "studies/cli/report.hpp"
@@ -243,7 +244,10 @@ void write_report(const RunOptions& options, const LoadedStudy& study, const Rep
   answer.designs.push_back(
       {0, outcome.summary.runs, {}, complete, outcome.stopped_by, report.estimates, {}});
   ReportParts parts{study, answer, {}, {options.command}, this_machine(), summary};
-  if (drawing != nullptr) parts.figures = drawing->figures();
+  if (drawing != nullptr) {
+    parts.figures = drawing->figures();
+    parts.picture = picture_svg(report, summary_options(options).language, 0);
+  }
   write_output(options.report, report_html(parts));
   if (!options.look.quiet) say("{}\n", options.report);
 }

@@ -1,5 +1,6 @@
 // How long a frame of the canvas takes while it is panned and a run goes on, with 500 components:
-// nines_gui_bench [FRAMES]. Prints the median and the slowest of twenty.
+// nines_gui_bench [FRAMES]. Prints the median and the slowest of twenty; before that, how long it
+// takes to read, lay out and paint 10, 100 and 1,000 parts.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -18,20 +19,31 @@ int main(int argc, char** argv) {
   using namespace nines::gui;
   if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
   QApplication app(argc, argv);
-  QApplication::setStyle("Fusion");
   const int frames = argc > 1 ? std::atoi(argv[1]) : 300;
   QTemporaryDir folder;
   MainWindow window(folder.path());
   window.ask_about_changes = [] { return MainWindow::Answer::discard; };
   window.resize(1600, 1000);
   window.show();
+  for (const int parts : {10, 100, 1000}) {
+    QElapsedTimer time;
+    time.start();
+    parts == 10
+        ? void(window.open_library("web-shop"))
+        : window.document().copy(QString::fromStdString(test::large_topology(parts)), "large.yaml");
+    window.canvas().viewport()->repaint();
+    std::printf("%zu parts on the screen after %lld ms\n", window.scene().components().size(),
+                static_cast<long long>(time.elapsed()));
+  }
   window.document().take(QString::fromStdString(test::large_topology(500)), {}, "large.yaml");
+  // All stacks are open.
+  for (const char* key : {"domain:rack*", "web"}) window.scene().toggle(key);
   const bool valid = window.document().topology() != nullptr;
   std::printf("%zu components drawn\n", window.scene().components().size());
   CanvasView& view = window.canvas();
   int status = valid ? 0 : 1;
   for (const double zoom : {0.0, 0.5, 1.0}) {
-    view.fit();
+    view.show_all();
     if (zoom > 0) view.zoom_by(zoom / view.transform().m11());
     window.results().start(2'000'000'000, "1y", 1);
     QTest::qWait(500);

@@ -25,10 +25,10 @@ TEST_F(Classroom, ReadsLessonsFromTheLastRow) {
     EXPECT_LE(w.width(), 1366) << path.toStdString();
     const auto* text = w.lesson().findChild<QTextBrowser*>("lesson");
     EXPECT_GE(text->fontInfo().pixelSize(), std::lround(1.5 * usual)) << path.toStdString();
-    // Labels grow against the zoom, as far as there is room in their box.
-    constexpr double kLargestInItsBox = 20.0;
-    const double zoom = w.canvas().transform().m11();
-    EXPECT_GE(std::min<double>(scaled(11), kLargestInItsBox * zoom), 12.0) << path.toStdString();
+    // Names grow against the zoom, as far as there is room in their box.
+    const double zoom = w.canvas().zoom();
+    EXPECT_GE(zoom * readable_font(TypeSize::text, Weight::usual, zoom, 32).pixelSize(), 15.0)
+        << path.toStdString();
     EXPECT_FALSE(w.palette_list().isVisible());
     EXPECT_FALSE(w.sheet().isVisible());
   }
@@ -76,12 +76,12 @@ TEST_F(Classroom, HearsThatNothingCanFail) {
       {}, "safe.yaml");
   w.results().start(640, "1y", 1);
   ASSERT_TRUE(wait_for([&] { return w.results().job().state() == RunJob::State::idle; }));
-  EXPECT_TRUE(says(w.results(), "no downtime is possible"));
+  EXPECT_TRUE(says(w.results(), "is never down"));
   EXPECT_FALSE(says(w.results(), "above 100 %"));
   // And one press gives all parts the usual failures.
   w.show_page(MainWindow::Page::design);
-  ASSERT_TRUE(w.canvas().next_step_button()->isVisible());
-  w.canvas().next_step_button()->click();
+  ASSERT_TRUE(w.next_step_bar().button()->isVisible());
+  w.next_step_bar().button()->click();
   EXPECT_NE(document().text().find("failures"), std::string::npos);
 }
 
@@ -108,7 +108,7 @@ TEST_F(Classroom, SeesWhatIsDisabledInTheDark) {
               2.4)
         << theme.dark;
     EXPECT_GE(contrast(theme.disabled(), theme.ground), 2.4) << theme.dark;
-    EXPECT_GE(contrast(theme.highlighted(), theme.accent), 4.5) << theme.dark;
+    EXPECT_GE(contrast(theme.on_accent, theme.accent), 4.5) << theme.dark;
     // Icons have these colours, too.
     const auto drawn = [&](QIcon::Mode mode) {
       return icon("stop", theme).pixmap(32, mode).toImage().convertToFormat(QImage::Format_ARGB32);

@@ -69,10 +69,12 @@ inline void add_details(QStringList& out, const QWidget& widget) {
     for (QGraphicsItem* child : view->chart()->childItems()) {
       if (child->zValue() == 20) child->paint(&painter, nullptr, nullptr);
     }
-  } else if (const auto* canvas = qobject_cast<const CanvasView*>(&widget)) {
-    out << places_in(*static_cast<CanvasScene*>(canvas->scene()))
+  } else if (const auto* canvas = qobject_cast<const DiagramView*>(&widget)) {
+    out << places_in(*static_cast<Diagram*>(canvas->scene()))
         << QStringLiteral("pointer %1").arg(canvas->viewport()->cursor().shape());
-    const_cast<CanvasView*>(canvas)->render(&painter, canvas->viewport()->rect());
+    const_cast<DiagramView*>(canvas)->render(&painter, canvas->viewport()->rect());
+  } else if (const auto* poster = qobject_cast<const PosterView*>(&widget)) {
+    poster->poster().paint(painter);
   } else if (const auto* line = qobject_cast<const Timeline*>(&widget)) {
     line->paint(painter, {700, 300}, light_theme());
   } else if (const auto* yaml = qobject_cast<const YamlEditor*>(&widget)) {

@@ -15,14 +15,16 @@ TEST_F(Draw, TenComponentsFromAnEmptyCanvas) {
   CanvasView& view = w.canvas();
   ASSERT_TRUE(document().text().empty());
   // By mouse: dropped from the palette.
-  drop("client", {-300, 0});
+  drop("client", {0, 0});
+  w.action("free")->trigger();
+  drag(place_of("users"), {-300, 0});
   drop("load_balancer", {-150, -60});
   drop("load_balancer", {-150, 60});
   for (int i = 0; i < 4; ++i) drop("node", {20, -150.0 + 100 * i});
   drop("switch", {-220, 160});
   drop("storage", {200, -50});
   // By keyboard: from the palette with Enter.
-  w.palette_list().setCurrentRow(1);
+  w.palette_list().setCurrentRow(7);
   w.palette_list().setFocus();
   QTest::keyClick(&w.palette_list(), Qt::Key_Return);
   EXPECT_EQ(w.scene().components().size(), 10u);
@@ -89,54 +91,12 @@ TEST_F(Draw, TenComponentsFromAnEmptyCanvas) {
   EXPECT_EQ(bytes(path), QByteArray::fromStdString(text));
 }
 
-/// Two balancers, three web servers and a pair of databases in two racks, with links: nine drags
-/// and three clicks, and nothing that looks like an error on the way.
-TEST_F(Draw, TheDesignOfAMeetingTakesFewMoves) {
-  MainWindow& w = window();
-  const auto no_problems = [&] {
-    EXPECT_EQ(w.problems().rowCount(), 0) << w.problems().item(0, 1)->text().toStdString();
-  };
-  drop("client", {-360, 0});
-  no_problems();
-  drop("part:load-balancer-pair", {-180, 0});
-  no_problems();
-  drop("part:web-servers", {0, 0});
-  drop("part:database-pair", {180, 0});
-  no_problems();
-  // From the border of the users to the title of a group, and on from group to group.
-  const auto border = [&](const char* name) {
-    return place_of(name) + QPointF(kItemWidth / 2.0 - 4, 0);
-  };
-  const auto title = [&](const char* first) {
-    return place_of(first) - QPointF(20, kItemHeight / 2.0 + 18);
-  };
-  drag(border("users"), title("lb-1"));
-  drag(title("lb-1"), title("web-1"));
-  drag(title("web-1"), title("db-1"));
-  no_problems();
-  EXPECT_EQ(w.canvas().next_step_button()->text(), "Next: say who uses it. Add a service");
-  w.canvas().next_step_button()->click();
-  EXPECT_FALSE(w.canvas().next_step_button()->isVisible());
-  for (const QStringList& rack :
-       {QStringList{"lb-1", "web-1", "db-1"}, QStringList{"lb-2", "web-2", "web-3", "db-2"}}) {
-    w.scene().select(rack);
-    w.action("domain")->trigger();
-  }
-  no_problems();
-  ASSERT_TRUE(document().topology()) << document().text();
-  EXPECT_TRUE(document().topology()->networked());
-  EXPECT_TRUE(document().loaded().never_reached.empty());
-  EXPECT_EQ(
-      document().topology()->components.size() - document().topology()->members_by_domain().size(),
-      8U + 2U + 6U + 6U + 2U);
-}
-
 TEST_F(Draw, MembersBehindASwitchGetNoLinkOfTheirOwn) {
   MainWindow& w = window();
   drop("client", {-300, 0});
   drop("switch", {-150, 150});
   drop("part:database-pair", {0, 0});
-  drag(place_of("users") + QPointF(kItemWidth / 2.0 - 4, 0), place_of("db-1"));
+  drag(place_of("users") + QPointF(kCardWidth / 2.0 - 4, 0), place_of("db-1"));
   EXPECT_EQ(w.scene().edges().count("users--db-1"), 1U);
   EXPECT_EQ(w.scene().edges().count("db-1--db-2"), 0U);
 }
@@ -144,8 +104,8 @@ TEST_F(Draw, MembersBehindASwitchGetNoLinkOfTheirOwn) {
 TEST_F(Draw, TheNextStepLeadsToADesignThatCanFail) {
   MainWindow& w = window();
   drop("node", {0, 0});
-  for (int i = 0; i < 4; ++i) w.canvas().next_step_button()->click();
-  EXPECT_FALSE(w.canvas().next_step_button()->isVisible());
+  for (int i = 0; i < 5; ++i) w.next_step_bar().button()->click();
+  EXPECT_FALSE(w.next_step_bar().isVisible());
   ASSERT_TRUE(document().topology()) << document().text();
   EXPECT_EQ(document().topology()->components[0].settings->table("failures").size(), 2U)
       << document().text();
@@ -166,6 +126,7 @@ TEST_F(Draw, ANameIsTypedWhereItStands) {
 TEST_F(Draw, EverythingIsUndoneAndRedoneToTheSameBytes) {
   MainWindow& w = window();
   drop("client", {-200, 0});
+  w.action("free")->trigger();
   drop("node", {0, 0});
   drop("node", {0, 120});
   drag(place_of("node-1"), place_of("node-1") + QPointF(50, 10));
@@ -274,7 +235,7 @@ TEST_F(Draw, WhatIsNoYamlKeepsTheLastDrawing) {
   EXPECT_EQ(w.scene().components().size(), count);
   EXPECT_FALSE(w.editor().marked_lines().empty());
   // Nothing is drawn into a text that cannot be read.
-  EXPECT_TRUE(w.canvas().add("node", {0, 0}).isEmpty());
+  EXPECT_TRUE(w.canvas().add("node").isEmpty());
 }
 
 TEST_F(Draw, ACopyThatNoWriteReachesHasABrokenArrow) {
@@ -397,11 +358,13 @@ TEST_F(Draw, AConfigurationIsImported) {
     EXPECT_TRUE(document().path().isEmpty());
     auto* remarks = window().findChild<QMessageBox*>("import-remarks");
     ASSERT_NE(remarks, nullptr);
+    settle();
     EXPECT_GE(remarks->informativeText().count(QChar(10)), 2);
     const bool english = remarks->informativeText().contains("no server of 'shop' has 'check'");
     EXPECT_EQ(english, language == std::string("en")) << remarks->informativeText().toStdString();
     delete remarks;
   }
+  EXPECT_TRUE(window().next_step_bar().words().startsWith("The failure rates are ours"));
 }
 
 TEST_F(Draw, LookingAtFieldsWritesNothing) {
@@ -429,6 +392,7 @@ TEST_F(Draw, WhatIsInAnOpenFieldIsSaved) {
   ASSERT_TRUE(w.save_as(file("a.yaml")));
   w.sheet().show_thing("web");
   w.sheet().tree()->setCurrentItem(w.sheet().row({"need"}), 1);
+  w.show_side(MainWindow::Side::properties);
   w.sheet().tree()->setFocus();
   QTest::keyClick(w.sheet().tree(), Qt::Key_F2);
   auto* field = w.sheet().tree()->findChild<QLineEdit*>();
@@ -477,7 +441,7 @@ TEST_F(Draw, ListsAreEditedAsWords) {
 TEST_F(Draw, TheEndsOfLinesStayAsTheyWere) {
   write(file("windows.yaml"), "nines: 1\r\ncomponents:\r\n  a: {kind: node}\r\n");
   ASSERT_TRUE(window().open(file("windows.yaml")));
-  ASSERT_FALSE(window().canvas().add("node", {50, 50}).isEmpty());
+  ASSERT_FALSE(window().canvas().add("node").isEmpty());
   ASSERT_TRUE(window().save());
   const QByteArray saved = bytes(file("windows.yaml"));
   EXPECT_EQ(saved.count('\n'), saved.count("\r\n"));

@@ -257,6 +257,7 @@ TEST(Changes, ADomainIsDrawnAroundPartOfARange) {
 
 TEST(Changes, CopiesOfABlockKeepItsIndentation) {
   DocumentEdit edit(kShop);
+  ASSERT_TRUE(place(edit, {{"db-1", {100, 50}}}));
   const auto copies = paste(edit, copied(edit, {"db-1"}, {{"db-1", {100, 50}}}));
   ASSERT_EQ(copies, std::vector<std::string>{"db-2"});
   const Loaded loaded = load_topology("x.yaml", edit.text(), "");
@@ -338,7 +339,7 @@ TEST(Changes, WhoLeavesAPatternStaysAMember) {
 }
 
 TEST(Changes, PartsWithoutAPositionArePastedSideBySide) {
-  DocumentEdit edit("nines: 1\ncomponents: {a: {kind: node}}\n");
+  DocumentEdit edit("nines: 1\ncomponents: {a: {kind: node}}\nlayout: {a: [0, 0]}\n");
   paste(edit, "components: {b: {kind: node}, c: {kind: node}, d: {kind: node}}\n");
   auto at = written_positions(edit.root());
   EXPECT_GT(at["c"].x, at["b"].x);
@@ -368,12 +369,11 @@ TEST(Draft, ShowsWhatCouldBeMadeOut) {
 TEST(Positions, AreWrittenOrLaidOut) {
   Loaded loaded = load_topology_file(library_path("web-shop"));
   ASSERT_TRUE(loaded.topology);
-  const auto at = positions_of(*loaded.topology, loaded.root);
+  EXPECT_TRUE(positions_of(*loaded.topology, loaded.root).empty()) << "a table";
+  const auto at = positions_in_table(*loaded.topology);
   EXPECT_EQ(at.size(), 9u);
-  // From the client to the right.
-  EXPECT_LT(at.at("users").x, at.at("lb-1").x);
-  EXPECT_LT(at.at("lb-1").x, at.at("web-1").x);
-  EXPECT_LT(at.at("web-1").x, at.at("db-1").x);
+  EXPECT_LT(at.at("users").y, at.at("lb-1").y);
+  EXPECT_LT(at.at("web-1").y, at.at("db-1").y);
   DocumentEdit edit(loaded.source.text());
   ASSERT_TRUE(place(edit, {{"users", {-100, 33}}}));
   const Loaded again = load_topology("web-shop.yaml", edit.text(), "");

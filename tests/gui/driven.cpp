@@ -11,7 +11,6 @@ int main(int argc, char** argv) {
   qputenv("QT_QPA_PLATFORM", "offscreen");
   qputenv("QT_LOGGING_RULES", "*.warning=false");
   QApplication app(argc, argv);
-  QApplication::setStyle("Fusion");
   const QString here = QDir::currentPath();
   qputenv("HOME", here.toUtf8());  // file dialogs keep settings, too
   const auto said = nines::gui::test::driven_window({.read = here + "/", .written = here});

@@ -42,6 +42,7 @@ class Driver final : public Window {
     window().ask_about_changes = [this] {
       return answers_.isEmpty() ? MainWindow::Answer::discard : asks_about_changes_();
     };
+    window().show_side(MainWindow::Side::properties);
     document().now_ms = [this] { return now_ms_; };
     QObject::connect(&dialogs_, &QTimer::timeout, &window(), [this] { answer(); });
     dialogs_.start(5);
@@ -108,8 +109,14 @@ class Driver final : public Window {
     if (const ComponentItem* part = scene.component(name)) return part->pos();
     if (scene.edges().contains(name))
       return scene.edges().find(name)->second->boundingRect().center();
-    if (scene.areas().contains(name)) return scene.areas().at(name)->shape().pointAtPercent(0.3);
+    if (scene.areas().contains(name)) return scene.areas().at(name)->title_box().center();
     throw std::runtime_error("there is no " + utf8(name));
+  }
+
+  /// Where a link is drawn from.
+  QPointF border(const QString& name) {
+    const ComponentItem* const part = window().scene().component(name);
+    return spot(name) + QPointF(part == nullptr ? 0.0 : part->box().right() - 4, 0);
   }
 
   /// Finds a widget by its name, its class or its words, and a menu by its title. A visible widget
@@ -255,6 +262,7 @@ class Driver final : public Window {
     const int rows = items.model()->rowCount();
     if (rows == 0) throw std::runtime_error("there is no row");
     items.setCurrentIndex(items.model()->index(a_[1].toInt() % rows, 0));
+    if (!items.currentIndex().isValid()) throw std::runtime_error("the row is a heading");
     if (a_.value(2) == "activate") Q_EMIT items.activated(items.currentIndex());
     if (a_.value(2) == "write") items.model()->setData(items.currentIndex(), a_[3]);
   }
@@ -279,8 +287,7 @@ class Driver final : public Window {
     EXPECT_TRUE(wait_for([&] { return page.result() != nullptr; }));
     window().action("stop")->trigger();
     EXPECT_TRUE(wait_for([&] { return page.job().state() == RunJob::State::idle; }));
-    static const QRegularExpression luck("after [\\d,]+");
-    out_ += seen(page).filter("stopped").replaceInStrings(luck, "after some");
+    out_ += page.poster().words().filter("Interrupted").mid(0, 1);
   }
 
   /// What can be undone, and done again.
@@ -355,7 +362,7 @@ class Driver final : public Window {
         {"do", [&] { w.action(a_[0])->trigger(); }},
         {"select", [&] { w.scene().select(a_); }},
         {"add", [&] { drop(a_[0], QPointF(a_[1].toInt(), a_[2].toInt())); }},
-        {"link", [&] { drag(spot(a_[0]) + QPointF(40, 0), spot(a_[1])); }},
+        {"link", [&] { drag(border(a_[0]), spot(a_[1])); }},
         {"key", [&] { press_key(); }},
         {"find", [&] { w.editor().moveCursor(QTextCursor::Start), w.editor().find(a_[0]); }},
         {"type", [&] { QTest::keyClicks(&w.editor(), a_.join(", ")); }},
@@ -482,8 +489,10 @@ class Driver final : public Window {
     if (changed) {
       const CanvasScene anew(document());
       const QStringList places = places_in(window().scene());
+      // Which stacks are open is the window's own.
+      const bool folds = std::ranges::any_of(anew.table().rows, &Table::Row::folds);
       for (const QString& thing : places_in(anew)) {
-        if (!places.contains(thing)) out_ << "not drawn: " + thing;
+        if (!folds && !places.contains(thing)) out_ << "not drawn: " + thing;
       }
     }
     if (document().path().isEmpty() || document().is_changed()) return;
@@ -495,7 +504,7 @@ class Driver final : public Window {
   }
 
   /// Layouts, deletions and the focus after a dialog come in later rounds of the event loop.
-  void settle() {
+  void take_rounds() {
     if (window().isVisible() && !window().isActiveWindow()) window().activateWindow();
     constexpr int kRounds = 4;
     for (int round = 0; round < kRounds; ++round) {
@@ -520,7 +529,7 @@ class Driver final : public Window {
 
 QString Driver::said(const QString& line) {
   MainWindow& w = window();
-  auto* status = w.statusBar()->findChild<QLabel*>();
+  auto* status = w.statusBar()->findChild<QLabel*>("said");
   const auto title = [&] { return w.windowTitle().remove(w.isWindowModified() ? "?" : "[*]"); };
   const QString title_before = title();
   const QString before = text(document().text());
@@ -530,12 +539,11 @@ QString Driver::said(const QString& line) {
   for (const QString& command : line.section(" ? ", 0, 0).split(" && ")) perform(command);
   EXPECT_TRUE(wait_for([&] {
     QTest::qWait(1);
-    return w.results().job().state() == RunJob::State::idle && !w.compare_page().running() &&
-           !w.structure().running() && QApplication::activePopupWidget() == nullptr &&
+    return !w.is_busy() && QApplication::activePopupWidget() == nullptr &&
            QApplication::activeModalWidget() == nullptr &&
            !(status->text() + w.results().exact_note()).endsWith("…");
   }));
-  settle();
+  take_rounds();
   if (title() != title_before) out_ << title();
   if (!status->text().isEmpty()) out_ << "said: " + status->text();
   if (document().undo_stack().count() > 0) out_ += difference(before, text(document().text()));

@@ -203,33 +203,16 @@ TEST_F(Korean, HasTheWordsOfTheField) {
       all += std::string(std::istreambuf_iterator<char>(in), {});
     }
   }
-  const std::vector<std::pair<const char*, const char*>> words{
-      {">무시<", "저장 안 함"},
-      {"text: 아무도,", "아무도 하지 않는다"},
-      {"선거", "리더 선출"},
-      {"가려짐", "함께 멈춤"},
-      {"손으로", "수동"},
-      {"달라집니다", "%1 줄어듭니다"},
-      {"나인 둘", "투 나인"},
-      {"나인 셋", "쓰리 나인"},
-      {"나인, %1에서", "나인 %1~%2"},
-      {" %은", "%는"},
-      {"서버 둘", "서버 두 대"},
-      {"두 방의", "두 전산실의 두 서버"},
-      {"쓰기를 가지면", "쓰기를 받으면"},
-      {"불이 들어왔습니다", "서버가 빨갛게 표시됩니다"},
-      {"다수가 결정한다", "과반이 결정한다"},
-      {"장애의 길이", "장애 지속 시간"},
-      {"무엇이 중단시켰는가", "중단 원인"},
-      {"운은 같았습니다", "모든 설계에 같은 난수를 썼습니다"},
-      {"삭제 부호", "소거 부호"},
-      {"작업반", "수리 인력"}};
-  for (const auto& [wrong, right] : words) {
-    EXPECT_EQ(all.find(wrong), std::string::npos) << wrong;
-    EXPECT_NE(all.find(right), std::string::npos) << right;
+  std::ifstream terms(nines::test::source_path("tests/gui/korean_terms.txt"));
+  int count = 0;
+  for (std::string line; std::getline(terms, line);) {
+    const std::size_t tab = line.find('\t');
+    if (line.starts_with('#') || tab == std::string::npos) continue;
+    ++count;
+    EXPECT_EQ(all.find(line.substr(0, tab)), std::string::npos) << line;
+    EXPECT_NE(all.find(line.substr(tab + 1)), std::string::npos) << line;
   }
-  // "8.35 outages a year" counts them.
-  EXPECT_EQ(ResultsPage::tr("<b>%1</b> a year", "times").toStdString(), "연간 <b>%1회</b>");
+  EXPECT_GT(count, 80);
 }
 
 TEST_F(Korean, PutsTheParticleThatIsHeard) {
@@ -238,6 +221,7 @@ TEST_F(Korean, PutsTheParticleThatIsHeard) {
                                                         {"'db-2'이(가)", "'db-2'가"},
                                                         {"0.02 %은(는)", "0.02 %는"},
                                                         {"san을(를)", "san을"},
+                                                        {"app이(가) vip이(가)", "app이 vip가"},
                                                         {"web와(과)", "web과"},
                                                         {"users와(과)", "users와"},
                                                         {"서울(으)로", "서울로"},
@@ -258,6 +242,7 @@ QStringList texts_of(const QWidget& window) {
   for (const QWidget* w : window.findChildren<QWidget*>()) {
     if (qobject_cast<const QTabBar*>(w->parentWidget()) != nullptr) continue;  // Qt's own buttons
     all << w->toolTip() << w->accessibleName();
+    all << w->accessibleDescription().split('\n');
     if (const auto* label = qobject_cast<const QLabel*>(w)) all << label->text();
     if (const auto* button = qobject_cast<const QAbstractButton*>(w)) all << button->text();
     if (const auto* browser = qobject_cast<const QTextBrowser*>(w)) all << browser->toPlainText();
@@ -299,8 +284,9 @@ void gather_words(const Record& record, std::set<const Record*>& seen, std::set<
 
 TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   MainWindow& w = window();
-  std::set<QString> same{"nines", "yaml", "json", "spof", "esc", "english", "korean", "usd",
-                         "eur",   "min",  "ms",   "ctrl", "alt", "shift",   "enter"};
+  std::set<QString> same{"nines",  "yaml", "json",  "spof", "esc",        "english",
+                         "korean", "usd",  "eur",   "min",  "kubernetes", "ms",
+                         "ctrl",   "alt",  "shift", "enter"};
   std::set<const Record*> seen;
   gather_words(document_record(), seen, same);
   for (const Kind& kind : all_kinds()) {

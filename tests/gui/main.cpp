@@ -5,6 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/look/style.hpp"
+
 int main(int argc, char** argv) {
   ::testing::InitGoogleTest(&argc, argv);
   if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -13,6 +15,6 @@ int main(int argc, char** argv) {
   qputenv("HOME", home.path().toUtf8());
   QStandardPaths::setTestModeEnabled(true);
   QApplication app(argc, argv);
-  QApplication::setStyle("Fusion");
+  nines::gui::use_style();
   return RUN_ALL_TESTS();
 }

@@ -152,6 +152,8 @@ TEST(Words, SayDurationsInTwoUnits) {
 TEST(Words, TellSharesFromOne) {
   EXPECT_EQ(percent(0.999712).toStdString(), "99.97120 %");
   EXPECT_EQ(percent(Estimate{0.999712, 0.999691, 0.999733}).toStdString(), "99.9712 % ± 0.0021");
+  EXPECT_EQ(percent(Estimate{0.9999996, 0.999997, 1.0}).toStdString(),
+            "99.99996 % (99.99970 to 100.00000)");
   EXPECT_EQ(number(-8.06).toStdString(), "−8.06");
   EXPECT_EQ(number(1234567).toStdString(), "1,234,567");
 }

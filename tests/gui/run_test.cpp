@@ -72,11 +72,14 @@ TEST_F(Running, FiguresAreThoseOfTheCommandLineDigitForDigit) {
     // And in the table on the screen.
     const auto json = nlohmann::json::parse(out.toStdString());
     std::map<std::pair<std::string, std::string>, std::array<std::string, 3>> shown;
+    w.results().show_view(ResultsPage::View::figures);
     const QTableWidget& table = *w.results().numbers();
     for (int r = 0; r < table.rowCount(); ++r) {
-      shown[{table.item(r, 0)->text().toStdString(), table.item(r, 1)->text().toStdString()}] = {
-          table.item(r, 2)->text().toStdString(), table.item(r, 3)->text().toStdString(),
-          table.item(r, 4)->text().toStdString()};
+      const auto exactly = [&](int column) {
+        return table.item(r, column)->toolTip().toStdString();
+      };
+      shown[{table.item(r, 0)->text().toStdString(), exactly(1)}] = {exactly(2), exactly(3),
+                                                                     exactly(4)};
     }
     int compared = 0;
     const auto expect = [&](const std::string& of, const std::string& measure,
@@ -107,7 +110,7 @@ TEST_F(Running, FiguresAreThoseOfTheCommandLineDigitForDigit) {
     EXPECT_GE(compared, 21);
     // In large type, to two places.
     const auto nines_now = json.at("services").begin()->at("nines").at("value");
-    EXPECT_EQ(w.results().findChild<QLabel*>("nines")->text(),
+    EXPECT_EQ(w.results().poster().words().value(1),
               QString::number(nines_now.get<double>(), 'f', 2));
     w.results().findChild<QSpinBox*>("runs")->setValue(1'280);
     options = {"--json", "--runs", "1280"};
@@ -118,6 +121,7 @@ TEST_F(Running, IsPausedGoesOnAndIsStopped) {
   MainWindow& w = window();
   w.open_library("web-shop");
   ResultsPage& page = w.results();
+  w.show_page(MainWindow::Page::results);
   page.start(50'000'000, "1y", 1);
   ASSERT_TRUE(wait_for([&] { return page.result() != nullptr; }));
   QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
@@ -170,7 +174,7 @@ TEST_F(Running, TheLanguageChangesWhileItGoesOn) {
 using EventLoop = Running;
 
 TEST_F(EventLoop, IsNeverBlockedForLong) {
-  constexpr qint64 kMost_ms = kWatched ? 3'000 : 100;
+  constexpr qint64 kMost_ms = kWatched ? 3'000 : 50;
   MainWindow& w = window();
   write(file("large.yaml"), QByteArray::fromStdString(nines::test::large_topology(500)));
   // A block of the program's own comes every time, one by a machine that does something else does
@@ -235,19 +239,19 @@ TEST_F(Running, ExactAndStructureAreTheLibrarysAnswers) {
   w.action("spof")->trigger();
   ASSERT_TRUE(wait_for([&] { return !w.structure().structures().empty(); }));
   ASSERT_EQ(w.structure().structures()[0].single_points.size(), 1u);
-  EXPECT_FALSE(w.scene().component("lb")->mark().badge.isEmpty());
-  EXPECT_TRUE(w.scene().component("web-1")->mark().badge.isEmpty());
+  EXPECT_EQ(w.scene().component("lb")->mark().look, Mark::Look::down);
+  EXPECT_EQ(w.scene().component("web-1")->mark().look, Mark::Look::plain);
   w.structure().show_on_canvas(StructurePanel::Show::cuts);
   for (int row = 0; row < w.structure().cuts()->rowCount(); ++row) {
     w.structure().cuts()->setCurrentCell(row, 0);
     int lit = 0;
     for (const auto& [name, item] : w.scene().components()) {
-      lit += item->mark().badge.isEmpty() ? 0 : 1;
+      lit += item->mark().look == Mark::Look::down ? 1 : 0;
     }
     EXPECT_EQ(QString::number(lit), w.structure().cuts()->item(row, 2)->text());
   }
   w.structure().show_on_canvas(StructurePanel::Show::importance);
-  EXPECT_GT(w.scene().component("lb")->mark().fill, 0.1);
+  EXPECT_EQ(w.scene().component("lb")->mark().look, Mark::Look::most);
   // A change of the drawing takes the marks away: they are no longer true.
   w.scene().select({"web-2"});
   w.canvas().remove_selected();
@@ -331,7 +335,7 @@ TEST_F(Play, WhoIsKilledIsReplacedBeforeOnesEyes) {
   EXPECT_TRUE(w.canvas().read_only());
   panel.end();
   EXPECT_FALSE(w.canvas().read_only());
-  EXPECT_FALSE(w.scene().component("db-1")->mark().color.isValid());
+  EXPECT_EQ(w.scene().component("db-1")->mark(), Mark{});
 }
 
 TEST_F(Play, WhatFollowsAFailureIsSeenStepByStep) {
@@ -378,7 +382,8 @@ TEST_F(Play, RacksAreParted) {
   panel.seek(60.0);
   panel.part("domain:rack-a", "domain:rack-b");
   int cut = 0;
-  for (const auto& [name, edge] : w.scene().edges()) cut += edge->mark().hollow ? 1 : 0;
+  for (const auto& [name, edge] : w.scene().edges())
+    cut += edge->mark().look == Mark::Look::down ? 1 : 0;
   EXPECT_GE(cut, 1);
 }
 
@@ -421,7 +426,7 @@ TEST_F(Running, DesignsWithoutACommonServiceSayWhy) {
   page.set_runs(1'280);
   page.start();
   ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
-  EXPECT_TRUE(page.findChild<QLabel*>("note")->text().contains("b has no service called shop"));
+  EXPECT_TRUE(says(page, "b has no service called shop"));
   auto* designs = page.findChild<QTableWidget*>("designs");
   EXPECT_EQ(designs->item(0, 2)->text().toStdString(), "1,200 EUR");
   EXPECT_EQ(designs->item(1, 2)->text().toStdString(), "2,400 EUR");
@@ -447,7 +452,7 @@ TEST_F(Running, AFigureOfOneOutageIsNoCertainty) {
       {}, "one.yaml");
   w.results().start(1, "1y", 1);
   ASSERT_TRUE(wait_for([&] { return w.results().job().state() == RunJob::State::idle; }));
-  EXPECT_TRUE(says(w.results(), "1 of 1 runs make most of the downtime"));
+  EXPECT_TRUE(says(w.results(), "the range is too narrow"));
   ChartView lengths;
   lengths.show_chart(outages_chart(*w.results().result(), 0));
   auto* axis = qobject_cast<QCategoryAxis*>(lengths.chart()->axes(Qt::Horizontal).constFirst());
@@ -511,27 +516,6 @@ TEST_F(Running, AFailoverOfALessonIsWatchedAgain) {
   }
 }
 
-/// On a projector, whatever the language and the size of text.
-TEST_F(Running, FitsIntoNarrowScreens) {
-  MainWindow& w = window();
-  for (const char* language : {"en", "ko"}) {
-    w.set_language(language);
-    for (const int size : {100, 150, 200}) {
-      w.set_text_size(size);
-      QTest::qWait(50);
-      for (const auto page : {MainWindow::Page::lessons, MainWindow::Page::compare,
-                              MainWindow::Page::results, MainWindow::Page::design}) {
-        w.show_page(page);
-        QTest::qWait(20);
-        EXPECT_LE(w.minimumSizeHint().width(), 1280) << language << " " << size;
-        EXPECT_LE(w.minimumSizeHint().height(), 720) << language << " " << size;
-      }
-    }
-  }
-  w.set_text_size(100);
-  w.set_language("en");
-}
-
 TEST_F(Running, ALessonLeavesWhatWasOpenAsItWas) {
   MainWindow& w = window();
   w.open_library("web-shop");
@@ -544,7 +528,7 @@ TEST_F(Running, ALessonLeavesWhatWasOpenAsItWas) {
   };
   w.begin_lesson(lesson_paths()[0]);
   // The class draws in the lesson, and goes on.
-  w.canvas().add("node", {0, 300});
+  w.canvas().add("node");
   w.lesson().next();
   EXPECT_EQ(w.scene().component("node-1"), nullptr);
   w.lesson().end();

@@ -19,8 +19,10 @@ namespace nines::gui::test {
 /// Colours by what they mean.
 inline QString named_colors(QString words) {
   const Theme t = light_theme();
-  const QColor colors[] = {t.surface, t.text, t.faint, t.line, t.accent, t.good, t.warm, t.bad};
-  const char* const names[] = {"surface", "text", "faint", "line", "accent", "good", "warm", "bad"};
+  const QColor colors[] = {t.surface, t.text, t.faint, t.line, t.accent,
+                           t.good,    t.warm, t.bad,   t.edge, t.place};
+  const char* const names[] = {"surface", "text", "faint", "line", "accent",
+                               "good",    "warm", "bad",   "edge", "place"};
   for (std::size_t i = 0; i < std::size(colors); ++i) words.replace(colors[i].name(), names[i]);
   return words;
 }
@@ -79,7 +81,7 @@ class Sheet final : public QPaintDevice, public QPaintEngine {
     path.addPolygon(QList<QPointF>(points, points + count));
     note(path);
   }
-  /// But titles of areas, in colours of their own: they are cut where a font is wide.
+  /// But titles of groups, in colours of their own: they are cut where a font is wide.
   void drawTextItem(const QPointF& at, const QTextItem& item) override {
     const QFont font = item.font();
     note_exactly({at, at},
@@ -175,22 +177,21 @@ inline QStringList rows_of(const QAbstractItemModel& model, const QModelIndex& p
 }
 
 /// Parts that hide each other.
-inline QStringList hidden_in(const CanvasScene& scene) {
-  constexpr double kWide = 88.0;
-  constexpr double kHigh = 76.0;
+inline QStringList hidden_in(const Diagram& scene) {
   QStringList all;
   for (const auto& [name, item] : scene.components()) {
     for (const auto& [other, above] : scene.components()) {
-      const QPointF apart = item->pos() - above->pos();
-      const bool hides = std::abs(apart.x()) < kWide && std::abs(apart.y()) < kHigh;
-      if (name < other && hides) all << name + " and " + other;
+      const bool hides =
+          item->box().translated(item->pos() - above->pos()).intersects(above->box());
+      if (name < other && hides && item->isVisible() && above->isVisible())
+        all << name + " and " + other;
     }
   }
   return all;
 }
 
-inline void add_canvas(QStringList& out, const CanvasView& view) {
-  auto* scene = static_cast<CanvasScene*>(view.scene());
+inline void add_canvas(QStringList& out, const DiagramView& view) {
+  auto* scene = static_cast<Diagram*>(view.scene());
   QStringList parts;
   for (const auto& [name, item] : scene->components()) {
     parts << QStringLiteral("%1 %2,%3").arg(name).arg(item->x()).arg(item->y());
@@ -203,7 +204,7 @@ inline void add_canvas(QStringList& out, const CanvasView& view) {
 }
 
 /// Where everything in a drawing stands, with what is told about it.
-inline QStringList places_in(const CanvasScene& scene) {
+inline QStringList places_in(const Diagram& scene) {
   QStringList all;
   const auto add = [&](const auto& items) {
     for (const auto& [name, item] : items) {
@@ -234,8 +235,10 @@ inline QStringList seen(const QWidget& widget) {
                (button->isChecked() ? "]*" : "]");
   } else if (const auto* chart = qobject_cast<const ChartView*>(&widget)) {
     if (!chart->chart_shown().title.empty()) add_chart(out, *chart);
-  } else if (const auto* canvas = qobject_cast<const CanvasView*>(&widget)) {
+  } else if (const auto* canvas = qobject_cast<const DiagramView*>(&widget)) {
     add_canvas(out, *canvas);
+  } else if (const auto* poster = qobject_cast<const PosterView*>(&widget)) {
+    if (!poster->poster().words().isEmpty()) add_list(out, "", poster->poster().words());
   } else if (const auto* yaml = qobject_cast<const YamlEditor*>(&widget)) {
     out << "selected: " + yaml->textCursor().selectedText();
     for (const auto& marked : yaml->extraSelections()) out << marked.cursor.selectedText();

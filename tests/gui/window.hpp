@@ -36,11 +36,11 @@ inline void write(const QString& path, const QByteArray& text) {
   file.write(text);
 }
 
-/// Whether one of its labels has these words.
+/// Whether one of its labels or posters has these words.
 inline bool says(const QWidget& in, const char* words) {
-  const auto labels = in.findChildren<QLabel*>();
-  return std::any_of(labels.begin(), labels.end(),
-                     [&](const QLabel* label) { return label->text().contains(words); });
+  return std::ranges::any_of(in.findChildren<QWidget*>(), [&](const QWidget* widget) {
+    return (widget->property("text").toString() + widget->accessibleDescription()).contains(words);
+  });
 }
 
 class Window : public ::testing::Test {
@@ -67,6 +67,7 @@ class Window : public ::testing::Test {
   void drop(const QString& kind, QPointF at) {
     QMimeData mime;
     mime.setData(CanvasView::kMime, kind.toUtf8());
+    QTest::qWait(1);  // the bar above the canvas may have come or gone
     CanvasView& view = window_->canvas();
     const QPoint where = view.mapFromScene(at);
     QDragEnterEvent enter(where, Qt::CopyAction, &mime, Qt::LeftButton, Qt::NoModifier);
@@ -79,6 +80,7 @@ class Window : public ::testing::Test {
   void drag(
       QPointF from, QPointF to, const std::function<void()>& look = [] {},
       Qt::KeyboardModifiers keys = {}) {
+    QTest::qWait(1);
     QWidget* port = window_->canvas().viewport();
     const QPoint a = window_->canvas().mapFromScene(from);
     const QPoint b = window_->canvas().mapFromScene(to);
@@ -92,6 +94,12 @@ class Window : public ::testing::Test {
     }
     look();
     QTest::mouseRelease(port, Qt::LeftButton, keys, b);
+  }
+
+  /// Waits for what is worked out in the background, and for the layout that follows.
+  void settle() {
+    EXPECT_TRUE(wait_for([&] { return !window_->is_busy(); }));
+    QTest::qWait(1);
   }
 
   QPointF place_of(const QString& name) {

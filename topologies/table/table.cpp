@@ -254,7 +254,8 @@ class Layout {
 
   /// Returns where the next row may begin.
   double place_row(std::size_t r, double y) {
-    if (r == first_row_) y += kColumnHead * heads() - (r > 0 ? kGap / 2 : 0.0);
+    if (r == first_row_)
+      y += kColumnHead * heads() - (r > 0 && !topology_.networked() ? kGap / 2 : 0.0);
     const double inside = rows_[r].group ? kInFrame : 0.0;
     const double bottom = cells_[r].empty() ? y + kSlimRow : place_sections(r, y + inside) + inside;
     table_.rows[r].box = {0.0, y, right_ + kGap, bottom - y};

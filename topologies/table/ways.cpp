@@ -172,13 +172,18 @@ Way way_between(const Table& table, std::size_t card, std::size_t other) {
   const Point start{a.middle().x, a.bottom()};
   if (b.y < a.bottom()) {
     const bool rightwards = a.x < b.x;
-    const Way level{{rightwards ? a.right() : a.x, a.middle().y},
-                    {rightwards ? b.x : b.right(), b.middle().y}};
+    Way level{{rightwards ? a.right() : a.x, a.middle().y},
+              {rightwards ? b.x : b.right(), b.middle().y}};
     if (is_free(level)) return level;
     return {start, {start.x, below}, {b.middle().x, below}, {b.middle().x, b.bottom()}};
   }
-  // The name of a column stands at its left, above the first card.
-  const Way straight{start, {b.middle().x + (start.x == b.middle().x ? 0.0 : kBelow), b.y}};
+  // The names of columns stand at their left: a line from above passes them at the right.
+  const double heads = table.columns.empty() ? 0.0 : table.columns.front().box.y;
+  const bool passes_heads = a.bottom() < heads && heads < b.y;
+  const double right = b.right() - 2 * kBelow;
+  if (passes_heads && b.y - heads < 4 * kColumnHead && is_free({{right, heads}, {right, b.y}}))
+    return {start, {right, heads}, {right, b.y}};
+  Way straight{start, {b.middle().x, b.y}};
   if (is_free(straight)) return straight;
   const double beside = b.right() + kBelow;
   return {

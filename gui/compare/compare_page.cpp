@@ -1,18 +1,19 @@
-#include "gui/work/compare_page.hpp"
+#include "gui/compare/compare_page.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include <QElapsedTimer>
 #include <QFileDialog>
-#include <QGridLayout>
-#include <QHeaderView>
 #include <QInputDialog>
+#include <QMenu>
 #include <QVBoxLayout>
 
 #include "engine/base/cores.hpp"
+#include "gui/compare/compare_poster.hpp"
 #include "gui/look/flow_layout.hpp"
 #include "gui/look/words.hpp"
+#include "gui/results/figures_table.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::gui {
@@ -22,120 +23,187 @@ QString shown(Compared measure, double value) {
   return measure == Compared::unavailability ? duration(value * kYear_s) : number(value);
 }
 
-/// Certain, and none but for rounding.
-bool is_none(const Difference& d) {
-  const double most = std::max(std::abs(d.difference.low), std::abs(d.difference.high));
-  return most <= 1e-12 * std::abs(d.first.value);
-}
-
 }  // namespace
 
 ComparePage::ComparePage(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
-  list_ = new QTableWidget(0, 3);
-  list_->setObjectName("designs");
-  list_->verticalHeader()->hide();
-  list_->setMaximumHeight(112);
-  list_->setSelectionBehavior(QAbstractItemView::SelectRows);
+  poster_ = new PosterView("comparison");
+  list_ = make_table("designs", 3);
   list_->setSelectionMode(QAbstractItemView::SingleSelection);
-  list_->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  list_->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
-  auto* add_this = new QPushButton;
-  auto* add_file = new QPushButton;
-  auto* add_library = new QPushButton;
-  auto* remove = new QPushButton;
-  constexpr int kFewestCompared = 640;
-  runs_ = new QSpinBox;
-  runs_->setRange(kFewestCompared - 1, 100'000'000);  // the lowest value: as many as it takes
-  runs_->setGroupSeparatorShown(true);
-  auto* runs_label = new QLabel;
-  runs_label->setBuddy(runs_);
-  start_ = new QPushButton;
-  start_->setObjectName("compare");
-  progress_text_ = new QLabel;
-  progress_text_->setObjectName("note");
-  progress_text_->setWordWrap(true);
-  auto* bar = new FlowLayout;
-  for (QWidget* widget : std::initializer_list<QWidget*>{add_this, add_file, add_library, remove,
-                                                         runs_label, runs_, start_}) {
-    bar->addWidget(widget);
-  }
-
-  auto* grid = new QGridLayout;
-  for (int i = 0; i < 4; ++i) {
-    auto* view = new ChartView;
-    view->setMinimumHeight(190);
-    views_.push_back(view);
-    grid->addWidget(view, i / 2, i % 2);
-  }
-  table_ = new QTableWidget(0, 7);
-  table_->setObjectName("differences");
-  table_->verticalHeader()->hide();
-  table_->setAlternatingRowColors(true);
-  table_->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  table_->setMaximumHeight(210);
+  table_ = make_table("differences", 7);
+  charts_ = new ChartGrid;
+  auto* figures = new QWidget;
+  auto* tables = new QVBoxLayout(figures);
+  tables->setContentsMargins(4 * kSpace, 0, 0, 0);
+  tables->addWidget(list_, 1);
+  tables->addWidget(table_, 3);
+  stack_ = new QStackedWidget;
+  for (QWidget* view : std::initializer_list<QWidget*>{poster_, charts_, figures})
+    stack_->addWidget(view);
+  bar_ = make_bar();
+  auto* head = new QVBoxLayout;
+  head->setContentsMargins(4 * kSpace, 2 * kSpace, 4 * kSpace, 0);
+  head->addWidget(bar_);
   auto* layout = new QVBoxLayout(this);
-  layout->addLayout(bar);
-  layout->addWidget(list_);
-  layout->addWidget(progress_text_);
-  layout->addLayout(grid, 1);
-  layout->addWidget(table_);
-
-  texts_.set([=, this] {
-    add_this->setText(tr("Add the open one"));
-    add_file->setText(tr("Add a file…"));
-    add_library->setText(tr("Add from the library…"));
-    remove->setText(tr("Remove"));
-    runs_label->setText(tr("runs of 1 year each"));
-    runs_->setSpecialValueText(tr("as needed"));
-    runs_->setAccessibleName(tr("Number of runs"));
-    start_->setText(running() ? tr("Stop") : tr("Compare"));
+  layout->setContentsMargins(0, 0, 0, 0);
+  layout->addLayout(head);
+  layout->addWidget(stack_, 1);
+  texts_.set([this] {
+    poster_->setAccessibleName(tr("Comparison"));
     list_->setAccessibleName(tr("Designs; the first is compared with the others"));
     list_->setHorizontalHeaderLabels({tr("design"), tr("nines"), tr("cost a year")});
     table_->setAccessibleName(tr("Differences"));
     table_->setHorizontalHeaderLabels({tr("design"), tr("measure"), tr("service"), tr("first"),
                                        tr("this"), tr("difference"), tr("what that means")});
     show_designs();
-    show_comparison();
-  });
-
-  connect(add_this, &QPushButton::clicked, this, &ComparePage::add_current);
-  connect(add_file, &QPushButton::clicked, this, [this] {
-    for (const QString& path : QFileDialog::getOpenFileNames(
-             this, tr("Add files"), {}, tr("Topologies (*.yaml *.yml *.json)"))) {
-      this->add_file(path);
-    }
-  });
-  connect(add_library, &QPushButton::clicked, this, [this] {
-    QStringList names;
-    for (const std::string& name : library_names()) names << text(name);
-    bool yes = false;
-    const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
-                                               names, 0, false, &yes);
-    if (yes) this->add_file(text(library_path(name.toStdString())));
-  });
-  connect(remove, &QPushButton::clicked, this, [this] {
-    const int row = list_->currentRow();
-    if (row < 0) return;
-    designs_.erase(designs_.begin() + row);
-    show_designs();
+    show_details();
   });
   connect(list_, &QTableWidget::cellChanged, this, [this](int row, int column) {
     if (column == 0) rename(row, list_->item(row, column)->text().trimmed());
   });
-  connect(start_, &QPushButton::clicked, this, [this] { running() ? task_.cancel() : start(); });
   connect(&task_, &Task::running_changed, this, [this](bool running) {
-    start_->setText(running ? tr("Stop") : tr("Compare"));
-    if (running) progress_text_->setText(tr("running…"));
-    if (!running && !comparison_) progress_text_->clear();
+    progress_ = running ? tr("running…") : QString();
+    show_designs();
   });
   connect(&task_, &Task::failed, this, &ComparePage::say);
 }
 
+QWidget* ComparePage::make_bar() {
+  auto* bar = new QWidget;
+  auto* row = new FlowLayout(kSpace / 2);
+  bar->setLayout(row);
+  for (int view = 0; view < stack_->count(); ++view) {
+    views_.addButton(make_button(ButtonRole::toggle), view);
+    row->addWidget(views_.button(view));
+  }
+  views_.button(0)->setChecked(true);
+  row->add_stretch();
+  constexpr int kFewestCompared = 640;
+  runs_ = new QSpinBox;
+  runs_->setRange(kFewestCompared - 1, 100'000'000);  // the lowest value: as many as it takes
+  runs_->setGroupSeparatorShown(true);
+  auto* runs_label = new QLabel;
+  runs_label->setBuddy(runs_);
+  QPushButton* const add_one = make_button(ButtonRole::usual, "add-design");
+  QPushButton* const remove_one = make_button(ButtonRole::usual, "remove-design");
+  start_ = make_button(ButtonRole::outline, "compare");
+  for (QWidget* widget :
+       std::initializer_list<QWidget*>{runs_label, runs_, add_one, remove_one, start_})
+    row->addWidget(widget);
+  texts_.set([=, this] {
+    views_.button(0)->setText(tr("Summary"));
+    views_.button(1)->setText(tr("Charts"));
+    views_.button(2)->setText(tr("All figures"));
+    add_one->setText(tr("Add a design"));
+    remove_one->setText(tr("Remove"));
+    runs_label->setText(tr("Years") + " ");
+    runs_->setSpecialValueText(tr("as needed"));
+    runs_->setAccessibleName(tr("Number of runs"));
+  });
+  const auto menu_below = [this](const QPushButton* button,
+                                 const std::function<void(QMenu&)>& fill) {
+    connect(button, &QPushButton::clicked, this, [this, button, fill] {
+      auto* menu = new QMenu(this);
+      menu->setAttribute(Qt::WA_DeleteOnClose);
+      fill(*menu);
+      menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
+    });
+  };
+  menu_below(add_one, [this](QMenu& menu) {
+    menu.addAction(tr("Add the open one"), this, &ComparePage::add_current);
+    menu.addAction(tr("Add a file…"), this, [this] {
+      add_and_start(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
+                                                  tr("Topologies (*.yaml *.yml *.json)")));
+    });
+    menu.addAction(tr("Add from the library…"), this, [this] {
+      QStringList names;
+      for (const std::string& name : library_names()) names << text(name);
+      bool yes = false;
+      const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
+                                                 names, 0, false, &yes);
+      if (yes) add_and_start({text(library_path(name.toStdString()))});
+    });
+  });
+  menu_below(remove_one, [this](QMenu& menu) {
+    for (std::size_t i = 0; i < designs_.size(); ++i)
+      menu.addAction(QString(designs_[i].name).replace("&", "&&"), this, [this, i] { remove(i); });
+    menu.addAction(tr("All designs"), this, &ComparePage::clear);
+  });
+  connect(&views_, &QButtonGroup::idClicked, this, [this](int view) {
+    stack_->setCurrentIndex(view);
+    show_details();
+  });
+  connect(start_, &QPushButton::clicked, this, [this] { running() ? task_.cancel() : start(); });
+  return bar;
+}
+
 void ComparePage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::PaletteChange) show_comparison();
+  if (event->type() == QEvent::LanguageChange) {
+    for (Listed& design : designs_) {
+      if (design.words) design.name = design.words();
+      if (ComparedDesign* const known = compared(design)) known->name = utf8(design.name);
+    }
+    texts_.again();
+  }
+  if (event->type() == QEvent::PaletteChange) show_details();
   QWidget::changeEvent(event);
+}
+
+void ComparePage::showEvent(QShowEvent* event) {
+  QWidget::showEvent(event);
+  show_poster();
+}
+
+void ComparePage::add_and_start(const QStringList& paths) {
+  if (paths.size() == 1 && designs_.empty() && document_.topology()) add_current();
+  for (const QString& path : paths) add_file(path);
+  if (!paths.isEmpty() && designs_.size() > 1) start();
+}
+
+void ComparePage::what_if(const Words& name, PreparedPtr alternative) {
+  if (designs_.empty() ||
+      designs_.front().topology->input_hash != document_.topology()->input_hash) {
+    clear();
+    add_current();
+  }
+  add(name(), std::move(alternative));
+  if (designs_.back().name == name()) designs_.back().words = name;
+  start();
+}
+
+void ComparePage::remove(std::size_t design) {
+  designs_.erase(designs_.begin() + static_cast<std::ptrdiff_t>(design));
+  if (design == 0) comparison_.reset();  // all differences were from it
+  show_designs();
+  show_details();
+}
+
+void ComparePage::put_aside() {
+  aside_ = designs_;
+  clear();
+}
+
+void ComparePage::take_back() {
+  clear();
+  designs_ = std::exchange(aside_, {});
+  show_designs();
+}
+
+void ComparePage::show_poster() {
+  std::vector<Candidate> designs;
+  for (const Listed& design : designs_)
+    designs.push_back({design.name, {design.topology}, compared(design)});
+  if (designs.empty() && document_.topology())
+    designs.push_back({document_.name(), {document_.topology()}});
+  const bool is_known = !designs.empty() && std::ranges::all_of(designs, &Candidate::figures);
+  const QString words = running()            ? progress_
+                        : is_known           ? note()
+                        : designs.size() > 1 ? tr("Press Compare.")
+                                             : QString();
+  // The comparison is kept for as long as its figures are shown.
+  poster_->show_poster([designs, words, kept = comparison_](Poster& poster) {
+    compose_comparison(poster, designs, words);
+  });
 }
 
 void ComparePage::add(const QString& name, PreparedPtr topology) {
@@ -174,11 +242,12 @@ void ComparePage::add_file(const QString& path) {
 }
 
 void ComparePage::clear() {
+  task_.cancel();
   designs_.clear();
   compared_.clear();
   comparison_.reset();
   show_designs();
-  show_comparison();
+  show_details();
 }
 
 void ComparePage::rename(int row, const QString& name) {
@@ -188,7 +257,8 @@ void ComparePage::rename(int row, const QString& name) {
   if (!name.isEmpty() && !taken) {
     if (ComparedDesign* const known = compared(design)) known->name = name.toStdString();
     design.name = name;
-    show_comparison();
+    design.words = {};
+    show_details();
   }
   show_designs();
 }
@@ -228,7 +298,10 @@ void ComparePage::show_designs() {
       list_->setItem(i, c, item);
     }
   }
+  list_->resizeColumnsToContents();
+  start_->setText(running() ? tr("Stop") : tr("Compare"));
   start_->setEnabled(designs_.size() > 1 || running());
+  show_poster();
 }
 
 QString ComparePage::note() const {
@@ -284,12 +357,13 @@ void ComparePage::start() {
     since.start();
     qint64 last_ms = -1000;
     auto comparison = std::make_shared<Comparison>(compare(asked, own, [&](double share) {
-      if (since.elapsed() - last_ms < 100) return;
+      if (since.elapsed() - last_ms < 250) return;
       last_ms = since.elapsed();
       QMetaObject::invokeMethod(
           this,
           [this, share] {
-            if (running()) progress_text_->setText(tr("%1 % done").arg(100 * share, 0, 'f', 0));
+            progress_ = tr("%1 % done").arg(100 * share, 0, 'f', 0);
+            if (running()) show_poster();
           },
           Qt::QueuedConnection);
     }));
@@ -299,9 +373,8 @@ void ComparePage::start() {
       for (const Listed& design : designs_) {  // some may have got other names meanwhile
         if (ComparedDesign* const known = compared(design)) known->name = utf8(design.name);
       }
-      progress_text_->setText(note());
       show_designs();
-      show_comparison();
+      show_details();
       Q_EMIT finished();
     });
   });
@@ -325,14 +398,8 @@ std::vector<Chart> ComparePage::charts() const {
   return charts;
 }
 
-void ComparePage::show_comparison() {
-  const std::vector<Chart> drawn = charts();
-  for (std::size_t i = 0; i < views_.size(); ++i) {
-    Chart nothing;
-    if (i == 0) nothing.title = tr("Two designs or more, side by side").toStdString();
-    views_[i]->show_chart(i < drawn.size() ? drawn[i] : nothing);
-    views_[i]->setVisible(i < drawn.size() || (i == 0 && drawn.empty()));
-  }
+void ComparePage::show_details() {
+  if (stack_->currentWidget() == charts_) charts_->show_charts(charts());
   table_->setRowCount(0);
   if (!comparison_) return;
   const Theme theme = theme_of(palette());
@@ -364,8 +431,7 @@ void ComparePage::show_comparison() {
                    shown(d.measure, d.difference.high)),
           meaning};
       for (int c = 0; c < cells.size(); ++c) {
-        auto* item = new QTableWidgetItem(cells[c]);
-        item->setFlags(Qt::ItemIsSelectable | Qt::ItemIsEnabled);
+        QTableWidgetItem* const item = make_cell(cells[c]);
         if (c == 6 && d.sure() && !none) {
           item->setForeground(d.difference.value < 0 ? theme.good : theme.bad);
         }
@@ -373,6 +439,7 @@ void ComparePage::show_comparison() {
       }
     }
   }
+  table_->resizeColumnsToContents();
 }
 
 }  // namespace nines::gui

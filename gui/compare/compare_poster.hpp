@@ -1,0 +1,24 @@
+// A comparison as a page: the answer in a sentence, the designs side by side, and what differs.
+#pragma once
+
+#include <memory>
+
+#include "gui/diagram/diagram.hpp"
+#include "gui/look/poster.hpp"
+#include "studies/compare.hpp"
+
+namespace nines::gui {
+
+struct Candidate {
+  QString name;
+  Drawn drawn;
+  const ComparedDesign* figures = nullptr;  ///< none: it has not been compared yet
+};
+
+/// The first design is the one that the others are compared with. `note`: below the sentence.
+void compose_comparison(Poster& poster, const std::vector<Candidate>& designs, const QString& note);
+
+/// Certain, and none but for rounding.
+bool is_none(const Difference& difference);
+
+}  // namespace nines::gui

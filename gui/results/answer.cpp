@@ -1,0 +1,33 @@
+#include "gui/results/answer.hpp"
+
+#include <filesystem>
+
+#include "gui/look/words.hpp"
+
+namespace nines::gui {
+
+cli::Language language_of_window() {
+  return speaks_korean() ? cli::Language::korean : cli::Language::english;
+}
+
+RunJob::Finish summarise_into(const std::shared_ptr<Summaries>& summaries, const Loaded& loaded,
+                              const PreparedPtr& simulated, const Trim& trim) {
+  // The document may change meanwhile.
+  const auto doubted = simulated->doubts.empty() ? nullptr : std::make_shared<Loaded>(loaded);
+  if (doubted) doubted->topology = simulated;
+  const std::string file = std::filesystem::path(loaded.source.path()).filename().string();
+  return [doubted, simulated, trim, file, summaries](const RunResult& result,
+                                                     const std::atomic<bool>& stopped) {
+    Campaign campaign = result.campaign;
+    campaign.interrupted = &stopped;
+    const std::optional<InputDoubt> doubt =
+        doubted && !stopped ? doubt_about(*doubted, campaign, result.outcome, {}, trim)
+                            : std::nullopt;
+    cli::Report report{*simulated, result.campaign, result.outcome, result.estimates};
+    if (doubt) report.doubt = &*doubt;
+    summaries->english = cli::summary_of(report, {cli::Language::english, file});
+    summaries->korean = cli::summary_of(report, {cli::Language::korean, file});
+  };
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,236 @@
+#include "gui/results/results_page.hpp"
+
+#include <algorithm>
+
+#include <QFileDialog>
+#include <QMessageBox>
+#include <QVBoxLayout>
+
+#include "gui/charts/figures.hpp"
+#include "gui/look/flow_layout.hpp"
+#include "gui/look/words.hpp"
+#include "gui/results/figures_table.hpp"
+#include "gui/results/result_poster.hpp"
+
+namespace nines::gui {
+
+ResultsPage::ResultsPage(Document& document, QWidget* parent)
+    : QWidget(parent), document_(document) {
+  controls_ = new RunControls(job_, answer_);
+  bar_ = make_bar();
+  stale_ = new Caption(TypeSize::text, Weight::bold, &Theme::warm);
+  stale_->setWordWrap(true);
+  summary_ = new PosterView("summary");
+  drawing_ = new ResultDrawing;
+  charts_ = new ChartGrid;
+  numbers_ = make_table("numbers", 5);
+  exact_ = new ExactView(document_, answer_);
+  auto* figures = new QWidget;
+  auto* around = new QVBoxLayout(figures);
+  around->setContentsMargins(4 * kSpace, 0, 0, 0);
+  around->addWidget(numbers_);
+  stack_ = new QStackedWidget;
+  for (QWidget* view :
+       std::initializer_list<QWidget*>{summary_, drawing_, charts_, figures, exact_})
+    stack_->addWidget(view);
+  auto* head = new QVBoxLayout;
+  head->setContentsMargins(4 * kSpace, 2 * kSpace, 4 * kSpace, kSpace);
+  head->setSpacing(0);
+  head->addWidget(bar_);
+  head->addWidget(controls_);
+  head->addWidget(stale_);
+  auto* layout = new QVBoxLayout(this);
+  layout->setContentsMargins(0, 0, 0, 0);
+  layout->setSpacing(0);
+  layout->addLayout(head);
+  layout->addWidget(stack_, 1);
+  texts_.set([this] {
+    numbers_->setAccessibleName(tr("All figures"));
+    summary_->setAccessibleName(tr("Summary"));
+    show_answer();
+  });
+  renewal_.setSingleShot(true);
+  renewal_.setInterval(250);
+  connect(&renewal_, &QTimer::timeout, this, &ResultsPage::show_answer);
+  connect(controls_, &RunControls::start_asked, this, [this] { start(); });
+  connect(controls_, &RunControls::question_changed, this, &ResultsPage::show_age);
+  connect(&job_, &RunJob::updated, this, &ResultsPage::show_result);
+  connect(&job_, &RunJob::failed, this, &ResultsPage::say);
+  connect(exact_, &ExactView::say, this, &ResultsPage::say);
+  connect(&document_, &Document::changed, this,
+          [this] { answer_.result ? show_age() : show_answer(); });
+}
+
+QWidget* ResultsPage::make_bar() {
+  auto* bar = new QWidget;
+  auto* row = new FlowLayout(kSpace / 2);
+  bar->setLayout(row);
+  const auto add = [&](View view, QString (*words)()) {
+    QPushButton* const button = make_button(ButtonRole::toggle);
+    views_.addButton(button, static_cast<int>(view));
+    row->addWidget(button);
+    texts_.set([button, words] { button->setText(words()); });
+  };
+  services_ = new QComboBox;
+  services_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  row->addWidget(services_);
+  add(View::summary, [] { return tr("Summary"); });
+  add(View::shares, [] { return tr("What takes it down"); });
+  add(View::single_points, [] { return tr("Single points of failure"); });
+  add(View::load, [] { return tr("Load"); });
+  add(View::plain, [] { return tr("Plain"); });
+  row->add_stretch();
+  add(View::charts, [] { return tr("Charts"); });
+  add(View::figures, [] { return tr("All figures"); });
+  add(View::exact, [] { return tr("Exact"); });
+  QPushButton* const settings = make_button(ButtonRole::link, "settings");
+  settings->setCheckable(true);
+  row->addWidget(settings);
+  texts_.set([this, settings] {
+    settings->setText(tr("Settings"));
+    services_->setAccessibleName(tr("Service"));
+  });
+  connect(settings, &QPushButton::toggled, controls_, &RunControls::show_settings);
+  connect(&views_, &QButtonGroup::idClicked, this,
+          [this](int view) { show_view(static_cast<View>(view)); });
+  connect(services_, &QComboBox::currentIndexChanged, this, [this](int service) {
+    answer_.service = static_cast<std::size_t>(std::max(0, service));
+    show_answer();
+  });
+  return bar;
+}
+
+void ResultsPage::changeEvent(QEvent* event) {
+  if (event->type() == QEvent::LanguageChange) texts_.again();
+  QWidget::changeEvent(event);
+}
+
+void ResultsPage::showEvent(QShowEvent* event) {
+  QWidget::showEvent(event);
+  show_answer();
+}
+
+void ResultsPage::show_view(View view) {
+  view_ = view;
+  show_answer();
+}
+
+void ResultsPage::start(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
+  controls_->set(runs, horizon, seed);
+  start();
+}
+
+void ResultsPage::start() {
+  if (!document_.topology()) {
+    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    return;
+  }
+  try {
+    const PreparedPtr topology = trimmed(document_.topology(), controls_->trim());
+    const Campaign campaign = controls_->campaign(*topology);
+    from_ = document_.topology()->input_hash;
+    question_ = controls_->question();
+    answer_ = {{topology, document_.positions()}};
+    services_->clear();
+    summaries_ = std::make_shared<Summaries>();
+    job_.start(topology, campaign,
+               summarise_into(summaries_, document_.loaded(), topology, controls_->trim()));
+    show_view(view_ == View::exact ? View::summary : view_);
+  } catch (const std::exception& error) {
+    Q_EMIT say(told(error.what()));
+  }
+}
+
+void ResultsPage::show_result(const std::shared_ptr<const RunResult>& result, bool final) {
+  const bool is_first = !answer_.result;
+  answer_.result = result;
+  if (final) answer_.summaries = summaries_;
+  if (is_first) {
+    const QSignalBlocker quiet(services_);
+    for (const ServiceEstimates& s : result->estimates.services) services_->addItem(text(s.name));
+  }
+  if (is_first || final) {
+    show_answer();
+  } else if (!renewal_.isActive()) {
+    renewal_.start();
+  }
+  if (final) Q_EMIT finished();
+}
+
+void ResultsPage::show_age() {
+  const auto now = document_.topology();
+  stale_->setText(
+      !answer_.result                      ? QString()
+      : !now || now->input_hash != from_   ? tr("The topology has changed since: start again.")
+      : controls_->question() != question_ ? tr("The settings have changed since: start again.")
+                                           : QString());
+  stale_->setVisible(!stale_->text().isEmpty());
+}
+
+/// Only the view that is looked at is renewed.
+void ResultsPage::show_answer() {
+  renewal_.stop();
+  views_.button(static_cast<int>(view_))->setChecked(true);
+  services_->setVisible(services_->count() > 1);
+  controls_->show_state();
+  show_age();
+  const bool is_running = job_.state() != RunJob::State::idle;
+  if (!answer_.result && !is_running && document_.topology()) answer_.drawn = document_.drawn();
+  Q_EMIT answer_changed();
+  const bool is_drawing = view_ >= View::shares && view_ <= View::plain;
+  stack_->setCurrentIndex(is_drawing ? 1 : std::max(0, static_cast<int>(view_) - 3));
+  if (!isVisible() && !answer_.summaries) return;
+  if (is_drawing) {
+    drawing_->show_answer(answer_, static_cast<ResultDrawing::Shows>(static_cast<int>(view_) - 1));
+  } else if (view_ == View::charts) {
+    charts_->show_charts(charts());
+  } else if (view_ == View::figures) {
+    show_figures(*numbers_, answer_.is_known() ? figures_of(answer_.result->estimates)
+                                               : std::vector<Figure>{});
+  }
+  summary_->show_poster([answer = answer_, is_running](Poster& poster) {
+    if (answer.is_known()) return compose_result(poster, answer);
+    if (is_running) return;
+    const double y =
+        poster.write(tr("How many nines will it have?"), {TypeSize::sentence}, {}, poster.width())
+            .bottom();
+    poster.write(tr("Press Run. nines simulates thousands of years of the design, and tells how "
+                    "long it is down and why."),
+                 {TypeSize::room, &Theme::faint}, {0, y + kSpace}, poster.width());
+  });
+}
+
+/// How the estimate converged comes last.
+std::vector<Chart> ResultsPage::charts() const {
+  std::vector<Chart> all =
+      answer_.is_known() ? charts_of(*answer_.result, answer_.service) : std::vector<Chart>{};
+  std::ranges::stable_partition(all, [](const Chart& chart) { return chart.key != "convergence"; });
+  return all;
+}
+
+void ResultsPage::solve_exactly() {
+  show_view(View::exact);
+  exact_->start();
+}
+
+void ResultsPage::save_all(QWidget* over) {
+  const std::vector<Chart> all = charts();
+  if (all.empty()) {
+    Q_EMIT say(tr("There is no result yet."));
+    return;
+  }
+  const QString folder = QFileDialog::getExistingDirectory(over, tr("Folder for charts and data"));
+  if (folder.isEmpty()) return;
+  try {
+    for (const Chart& chart : all) {
+      for (const char* ending : {".png", ".svg", ".pdf", ".csv"}) {
+        save_chart(chart, theme_of(palette()), folder + "/" + text(chart.key) + ending);
+      }
+    }
+    Q_EMIT say(tr("Saved %n chart(s).", nullptr, static_cast<int>(all.size())));
+  } catch (const std::exception& error) {
+    QMessageBox::warning(over, tr("Save charts"), text(error.what()));
+  }
+}
+
+}  // namespace nines::gui
