@@ -292,6 +292,7 @@ void MainWindow::show_page(Page page) {
   show_status();
 }
 void MainWindow::show_start() {
+  if (front_->currentWidget() == room_) present(false);
   front_->setCurrentWidget(start_);
   show_status();
 }

@@ -151,11 +151,8 @@ void CanvasView::put_in_domain() {
     return;
   }
   const std::string name = free_name(document_.loaded().root, "rack");
-  document_.change(tr("Put into domain %1").arg(text(name)), [&](DocumentEdit& edit) {
-    // In a free drawing a part may be seen in several domains.
-    return scene_.is_table() ? nines::add_rack(edit, name, members)
-                             : nines::add_rack(edit, name, {}) && add_domain(edit, name, members);
-  });
+  document_.change(tr("Put into domain %1").arg(text(name)),
+                   [&](DocumentEdit& edit) { return nines::add_rack(edit, name, members); });
   scene_.select({"domain:" + text(name)});
 }
 
@@ -186,6 +183,10 @@ void CanvasView::settle_in_table(const ComponentItem& dragged, QPointF from) {
     if (item->kind() != "client") parts.push_back(utf8(item->name()));
     item->setPos(before_drag_[item->name()]);
   }
+  const AreaItem* const left = area_at(from, AreaItem::Kind::group);
+  if (to_group && left != nullptr &&
+      std::ranges::all_of(left->members, [](const auto* m) { return m->shown_by()->isSelected(); }))
+    return Q_EMIT say(tr("%1 would have no member left.").arg(left->name()));
   document_.change(tr("Move"), [&](DocumentEdit& edit) {
     return std::ranges::all_of(parts, [&](const std::string& part) {
       return (!to_rack || move_to_domain(edit, part, rack)) &&

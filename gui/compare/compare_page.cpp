@@ -163,17 +163,25 @@ void ComparePage::add_and_start(const QStringList& paths) {
 void ComparePage::what_if(const Words& name, PreparedPtr alternative) {
   if (designs_.empty() ||
       designs_.front().topology->input_hash != document_.topology()->input_hash) {
-    clear();
+    // Alternatives to an earlier drawing go; what the user has added stays.
+    std::erase_if(designs_, [](const Listed& design) { return design.is_what_if; });
+    comparison_.reset();
     add_current();
+    std::rotate(designs_.begin(), designs_.end() - 1, designs_.end());
+    designs_.front().is_what_if = true;
   }
   add(name(), std::move(alternative));
+  designs_.back().is_what_if = true;
   if (designs_.back().name == name()) designs_.back().words = name;
   start();
 }
 
 void ComparePage::remove(std::size_t design) {
   designs_.erase(designs_.begin() + static_cast<std::ptrdiff_t>(design));
-  if (design == 0) comparison_.reset();  // all differences were from it
+  if (design == 0) {  // all differences were from it
+    comparison_.reset();
+    task_.cancel();
+  }
   show_designs();
   show_details();
 }

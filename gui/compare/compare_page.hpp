@@ -50,8 +50,9 @@ class ComparePage final : public QWidget {
   struct Listed {
     QString name;
     PreparedPtr topology;
-    int number = 0;    ///< its own, wherever it stands in the list
-    Words words = {};  ///< its name, as long as that is ours
+    int number = 0;           ///< its own, wherever it stands in the list
+    bool is_what_if = false;  ///< a question has listed it
+    Words words = {};         ///< its name, as long as that is ours
   };
   QWidget* make_bar();
   /// Beside the open design, if none is listed; the comparison starts.

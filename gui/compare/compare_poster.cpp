@@ -90,6 +90,19 @@ QString sentence_on(const std::vector<Candidate>& designs, const std::string& se
   }
   if (designs.size() > 2) {
     const Candidate& best = *std::ranges::min_element(designs, {}, down);
+    // Differences are known from the first design; between the others the intervals decide.
+    const auto is_behind = [&](const Candidate& other) {
+      if (&best == designs.data() || &other == designs.data())
+        return differs(&best == designs.data() ? other : best);
+      return service_in(other, service)->unavailability.low >
+             service_in(best, service)->unavailability.high;
+    };
+    QStringList leading;
+    for (const Candidate& design : designs) {
+      if (&design == &best || !is_behind(design)) leading << design.name;
+    }
+    if (leading.size() > 1)
+      return Comparing::tr("Down least, and too close to tell apart: %1.").arg(leading.join(", "));
     return (by_run ? Comparing::tr("%1: %2 is down least, %3 a run.")
                    : Comparing::tr("%1: %2 is down least, %3 a year."))
         .arg(best.name, text(service), amount_of(best, Compared::unavailability, down(best)));
@@ -127,7 +140,12 @@ QStringList differences_in_words(const Candidate& first, const Candidate& other,
     lines << Comparing::tr("%n more value(s) differ.", nullptr,
                            static_cast<int>(all.size() - most));
   }
-  if (all.empty()) lines << Comparing::tr("The parts and their values are the same.");
+  if (all.empty()) {
+    const bool is_same = first.drawn.topology->input_hash == other.drawn.topology->input_hash;
+    lines << (is_same ? Comparing::tr("The designs are the same.")
+                      : Comparing::tr(
+                            "The parts have the same values, but are arranged or used otherwise."));
+  }
   const ServiceEstimates* const before = service_in(first, service);
   const ServiceEstimates* const after = service_in(other, service);
   if (before == nullptr || after == nullptr) return lines;

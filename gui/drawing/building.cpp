@@ -37,7 +37,7 @@ std::map<std::string, Names> members_by_group(const Topology& topology) {
 /// each member follow: a new member gets the number of the last one.
 bool set_members(DocumentEdit& edit, const std::string& group, const Names& before,
                  const Names& wanted) {
-  if (wanted.empty()) return remove(edit, {group});
+  if (wanted.empty()) return false;
   Names now = members_by_group(topology_of(edit))[group];
   if (!std::ranges::is_permutation(now, wanted)) {
     now = wanted;
@@ -53,6 +53,65 @@ bool set_members(DocumentEdit& edit, const std::string& group, const Names& befo
       numbers.push_back(old[std::min(at, old.size() - 1)].text);
     }
     if (!edit.set(list, "[" + joined(numbers, ", ") + "]")) return false;
+  }
+  return true;
+}
+
+/// Zones, sites and feeds are domains, too; only the name tells a rack from them.
+bool is_in_rack(const Topology& topology, const TopologyComponent& part) {
+  return !part.domains.empty() &&
+         topology.components[part.domains[0]].own_name().starts_with("rack");
+}
+
+/// The domains that a part is still in when it leaves its rack.
+Names around_rack(const Topology& topology, const TopologyComponent& part) {
+  std::vector<std::size_t> domains = part.domains;
+  if (is_in_rack(topology, part)) {
+    domains.erase(domains.begin());
+    append(domains, topology.components[part.domains[0]].domains);
+  }
+  Names names;
+  for (const std::size_t d : domains) add_once(names, topology.components[d].own_name());
+  return names;
+}
+
+bool set_domains(DocumentEdit& edit, const std::string& part, const Names& domains) {
+  const KeyPath path{"components", part, "domain"};
+  if (!set_apart(edit, part)) return false;
+  if (domains.empty())
+    return edit.find(path) != nullptr ? edit.erase(path) : edit.set(path, "none");
+  return edit.set(path, domains.size() == 1 ? yaml_text(domains[0], true) : yaml_list(domains));
+}
+
+std::string in_one_line(const Node& node) {
+  if (node.kind == Node::Kind::sequence) return "[" + joined(node.items, ", ", in_one_line) + "]";
+  if (node.kind != Node::Kind::map) return yaml_text(node.text, true);
+  return "{" +
+         joined(node.entries, ", ",
+                [](const MapEntry& e) {
+                  return yaml_text(e.key.text, true) + ": " + in_one_line(e.value);
+                }) +
+         "}";
+}
+
+/// The twin gets a link or stream like each one that its model has, unless a pattern gives it one.
+bool copy_connections(DocumentEdit& edit, const Topology& before, const std::string& part,
+                      const std::string& twin) {
+  const Topology now = topology_of(edit);
+  std::set<Names> there;
+  for (const TopologyComponent& c : now.components) there.insert(names_of(now, c.between));
+  for (const TopologyComponent& c : before.components) {
+    const bool feeds = c.feeds && before.components[*c.feeds].name == part;
+    Names ends = names_of(before, c.between);
+    if (!feeds && !contains(ends, part)) continue;
+    std::ranges::replace(ends, part, twin);
+    if (!feeds && (there.contains(ends) || there.contains({ends[1], ends[0]}))) continue;
+    const std::optional<WrittenAt> at = written_at(edit.root(), c.name);
+    if (!at) return false;
+    const std::string name = free_name(edit.root(), feeds ? "stream-" + twin : joined(ends, "--"));
+    if (!edit.set({at->section, name}, in_one_line(*edit.find({at->section, at->key}))) ||
+        !edit.set({at->section, name, feeds ? "to" : "between"}, feeds ? twin : yaml_list(ends)))
+      return false;
   }
   return true;
 }
@@ -125,22 +184,39 @@ bool put_on_path(DocumentEdit& edit, const std::string& group, const std::string
 
 bool add_rack(DocumentEdit& edit, const std::string& name, const std::vector<std::string>& parts) {
   if (edit.find({"nines"}) == nullptr && !edit.set({"nines"}, "1")) return false;
-  return edit.set({"domains", name}, std::string("{failures: ") + kRackFailures + "}") &&
-         std::ranges::all_of(
-             parts, [&](const std::string& part) { return move_to_domain(edit, part, name); });
+  const Topology topology = topology_of(edit);
+  std::vector<Names> kept;
+  for (const TopologyComponent& c : topology.components) {
+    if (contains(parts, c.name)) kept.push_back(around_rack(topology, c));
+  }
+  // The rack stands in the zone of its parts, if they have one zone; else each part keeps its own.
+  const bool nests =
+      !kept.empty() && kept[0].size() == 1 && std::ranges::count(kept, kept[0]) == std::ssize(kept);
+  const std::string in = nests ? "in: " + yaml_text(kept[0][0], true) + ", " : "";
+  if (!edit.set({"domains", name}, "{" + in + "failures: " + kRackFailures + "}")) return false;
+  return std::ranges::all_of(topology.components, [&](const TopologyComponent& c) {
+    Names domains{name};
+    if (!nests) append(domains, around_rack(topology, c));
+    return !contains(parts, c.name) || set_domains(edit, c.name, domains);
+  });
 }
 
 std::vector<std::string> parts_for_new_rack(const Topology& topology) {
   const std::vector<TopologyComponent>& all = topology.components;
   const auto needs_a_place = [&](std::size_t c) {
-    return !all[c].is(Part::client) && all[c].hosts.empty() && all[c].kind != nullptr &&
-           all[c].kind->record.name != "internet" && all[c].kind->record.name != "wan";
+    return all[c].in_graph() && !all[c].is(Part::client) && all[c].hosts.empty() &&
+           all[c].kind != nullptr && all[c].kind->record.name != "internet" &&
+           all[c].kind->record.name != "wan";
   };
   std::vector<std::size_t> without;
   std::set<std::size_t> racks;
   for (std::size_t c = 0; c < all.size(); ++c) {
-    if (!all[c].in_graph() || !needs_a_place(c)) continue;
-    all[c].domains.empty() ? without.push_back(c) : void(racks.insert(all[c].domains.front()));
+    if (!needs_a_place(c)) continue;
+    if (is_in_rack(topology, all[c])) {
+      racks.insert(all[c].domains.front());
+    } else if (without.empty() || all[without[0]].domains == all[c].domains) {
+      without.push_back(c);
+    }
   }
   if (!without.empty()) return names_of(topology, without);
   std::vector<std::size_t> taken;
@@ -166,22 +242,28 @@ std::vector<std::string> parts_for_new_rack(const Topology& topology) {
 bool move_to_domain(DocumentEdit& edit, const std::string& part, const std::string& domain) {
   const Topology topology = topology_of(edit);
   const auto its = std::ranges::find(topology.components, part, &TopologyComponent::name);
-  if (its == topology.components.end() || !set_apart(edit, part)) return false;
+  if (its == topology.components.end()) return false;
   Names domains;
   if (!domain.empty()) domains.push_back(domain);
   for (std::size_t i = 1; i < its->domains.size(); ++i)
     add_once(domains, topology.components[its->domains[i]].own_name());
-  const KeyPath path{"components", part, "domain"};
-  if (!domains.empty())
-    return edit.set(path, domains.size() == 1 ? yaml_text(domains[0], true) : yaml_list(domains));
-  return edit.find(path) != nullptr ? edit.erase(path)
-                                    : its->domains.empty() || edit.set(path, "none");
+  return (domains.empty() && its->domains.empty()) || set_domains(edit, part, domains);
 }
 
 bool move_to_group(DocumentEdit& edit, const std::string& part, const std::string& group) {
-  for (const auto& [name, before] : members_by_group(topology_of(edit))) {
+  const Topology topology = topology_of(edit);
+  const std::vector<RowPlan> rows = rows_of(topology);
+  std::string left;
+  for (const RowPlan& row : rows) {
+    for (const RowPlan::Section& section : row.sections) {
+      if (row.group && contains(names_of(topology, section.parts), part))
+        left = topology.groups[section.inner.value_or(*row.group)].whole_name();
+    }
+  }
+  for (const auto& [name, before] : members_by_group(topology)) {
     Names wanted = before;
-    name == group ? add_once(wanted, part) : void(std::erase(wanted, part));
+    if (name == left && name != group) std::erase(wanted, part);
+    if (name == group) add_once(wanted, part);
     if (wanted != before && !set_members(edit, name, before, wanted)) return false;
   }
   return true;
@@ -205,15 +287,9 @@ std::string add_twin(DocumentEdit& edit, const std::string& part) {
   for (const auto& [group, before] : members_by_group(topology)) {
     Names wanted = before;
     if (contains(before, part)) wanted.push_back(twin);
-    if (!set_members(changed, group, before, wanted)) return {};
+    if (wanted != before && !set_members(changed, group, before, wanted)) return {};
   }
-  Names neighbours;
-  for (const Connection& c : connections_of(topology)) {
-    const Names ends = names_of(topology, {c.from, c.to});
-    if (c.kind == Connection::Kind::link && contains(ends, part))
-      neighbours.push_back(ends[ends[0] == part ? 1 : 0]);
-  }
-  if (!add_links(changed, neighbours, {twin})) return {};
+  if (!copy_connections(changed, topology, part, twin)) return {};
   edit = changed;
   return twin;
 }

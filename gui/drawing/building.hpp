@@ -19,14 +19,16 @@ bool put_on_path(DocumentEdit& edit, const std::string& group, const std::string
 /// links or, without devices, from each step of a service to the next.
 bool link_the_rest(DocumentEdit& edit);
 
-/// A new rack whose power fails, with these parts; they leave the racks that they were in.
+/// A new rack whose power fails, with these parts; they leave their racks, and stay in their zones.
 bool add_rack(DocumentEdit& edit, const std::string& name, const std::vector<std::string>& parts);
-/// The parts for one more rack: those in no domain; else its share of the members of each group.
+/// The parts for one more rack: those of one zone that are in no rack; else its share of the
+/// members of each group.
 std::vector<std::string> parts_for_new_rack(const Topology& topology);
 
 /// Takes a part out of its first domain, into another; `domain` is empty for none.
 bool move_to_domain(DocumentEdit& edit, const std::string& part, const std::string& domain);
-/// Takes a part out of its groups, into another; `group` is empty for none.
+/// Takes a part out of the group of its row, into another; `group` is empty for none. The last
+/// member of a group is refused.
 bool move_to_group(DocumentEdit& edit, const std::string& part, const std::string& group);
 
 /// One more like this component, with its groups and links. Returns its name; empty: refused.

@@ -6,6 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/drawing/building.hpp"
+#include "models/catalogue/catalogue.hpp"
 
 namespace nines {
 namespace {
@@ -31,16 +32,30 @@ const TopologyGroup* group_at(const Topology& topology, const KeyPath& path) {
   return at == topology.groups.end() ? nullptr : &*at;
 }
 
+/// The keys that a group without roles has, too, stay; but nobody notices or takes over.
+bool make_single(DocumentEdit& edit, const KeyPath& group) {
+  const Record& plain = std::ranges::find(all_policies(), "active_active", [](const Policy& p) {
+                          return p.record.name;
+                        })->record;
+  const std::vector<MapEntry> entries = edit.find(group)->entries;
+  for (const MapEntry& entry : entries) {
+    const std::string& key = entry.key.text;
+    const bool stays = key == "policy" || key == "members" || key.starts_with("needs") ||
+                       (key != "detection" && find_parameter(plain, key) != nullptr);
+    if (!stays && !edit.erase({group[0], group[1], key})) return false;
+  }
+  return edit.set({group[0], group[1], "policy"}, "active_active");
+}
+
 void add_of_group(Attempts& attempts, const Topology& topology, const KeyPath& path,
                   const Diagnostic& problem) {
   const TopologyGroup* const group = group_at(topology, path);
   if (group == nullptr) return;
   const std::size_t members = group->all_members().size();
-  if (members == 1 && group->policy != nullptr && group->policy->record.name != "active_active") {
-    const std::string single = "{policy: active_active, members: " +
-                               yaml_list({topology.name_of(group->all_members()[0])}) + "}";
+  if (members == 1 && group->policy != nullptr && group->policy->has_roles &&
+      says(problem, " member")) {
     attempts.push_back({Mend::Kind::single, path[1],
-                        [=](DocumentEdit& edit) { return edit.set(head_of(path, 2), single); }});
+                        [=](DocumentEdit& edit) { return make_single(edit, head_of(path, 2)); }});
   }
   if (path.size() > 2 && members > 0 && says(problem, " member")) {
     const std::string count = std::to_string(members);
@@ -65,10 +80,11 @@ void add_of_hint(Attempts& attempts, const KeyPath& path, const Diagnostic& prob
                                       : KeyPath{found[3]});
     }
     for (std::size_t keys = path.size() + 1; keys-- > 0;) maps.push_back(head_of(path, keys));
+    const std::string what = key + ": " + value;
     for (KeyPath& map : maps) {
       map.push_back(key);
-      attempts.push_back({Mend::Kind::write, key + ": " + value,
-                          [=](DocumentEdit& edit) { return edit.set(map, value); }});
+      attempts.push_back(
+          {Mend::Kind::write, what, [=](DocumentEdit& edit) { return edit.set(map, value); }});
     }
   } else if (std::regex_search(problem.hint, found, kMeant) ||
              std::regex_search(problem.hint, found, kValue)) {

@@ -6,6 +6,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QLineEdit>
+#include <QWheelEvent>
 
 #include "engine/base/lists.hpp"
 #include "gui/diagram/diagram.hpp"
@@ -40,6 +41,12 @@ class Field final : public QLineEdit {
  private:
   QString written_;
   QString shown_;
+};
+
+/// The wheel scrolls the form, and moves no server.
+class Choice final : public QComboBox {
+ protected:
+  void wheelEvent(QWheelEvent* event) override { event->ignore(); }
 };
 
 /// The first of these keys that a failure mode has.
@@ -95,8 +102,9 @@ void BriefForm::write(KeyPath path, const QString& value) {
   const std::string thing = utf8(things_.value(0));
   document_.change(tr("Set %1").arg(text(path.back())), [&](DocumentEdit& edit) {
     if (!applies_to_all_ && set_apart(edit, thing)) path[1] = utf8(plain_name(thing));
-    return value.isEmpty() ? edit.find(path) == nullptr || edit.erase(path)
-                           : edit.set(path, yaml_text(utf8(value), true));
+    return value.isEmpty()
+               ? edit.find(path) == nullptr || edit.erase(path)
+               : edit.set(path, value.startsWith('{') ? utf8(value) : yaml_text(utf8(value), true));
   });
 }
 
@@ -149,7 +157,7 @@ void BriefForm::add_value(const QString& label, const KeyPath& path, const Setti
 void BriefForm::add_choice(const QString& label, const QStringList& names, const QString& chosen,
                            bool (*put)(DocumentEdit&, const std::string&, const std::string&)) {
   if (names.isEmpty()) return;
-  auto* box = new QComboBox;
+  auto* box = new Choice;
   box->setAccessibleName(label);
   box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   box->addItem(tr("none"));
@@ -176,7 +184,11 @@ void BriefForm::add_service() {
             tr("such as 400/s"));
   add_value(tr("Writes"), {"services", service.name, "workload", "writes"}, workload,
             tr("such as 20/s"));
-  add_value(tr("Objective"), {"objectives", "availability"}, nullptr, tr("such as 99.9 %"));
+  add_value(tr("Objective"),
+            service.objectives().availability
+                ? KeyPath{"services", service.name, "objectives", "availability"}
+                : KeyPath{"objectives", "availability"},
+            nullptr, tr("such as 99.9 %"));
 }
 
 void BriefForm::add_group(const TopologyGroup& group, const KeyPath& path) {
@@ -225,11 +237,10 @@ void BriefForm::add_failures(const TopologyComponent& component, const KeyPath& 
   const auto is_taken = [&](const Entry& mode) { return mode.name.name == name; };
   for (int number = 2; std::ranges::any_of(component.failures(), is_taken); ++number)
     name = "failure-" + std::to_string(number);
-  connect(
-      add, &QPushButton::clicked, this, [this, own = KeyPath{path[0], path[1], "failures", name}] {
-        document_.change(tr("Add a failure"),
-                         [&](DocumentEdit& edit) { return edit.set(own, "{mttf: 3y, mttr: 4h}"); });
-      });
+  connect(add, &QPushButton::clicked, this,
+          [this, own = KeyPath{path[0], path[1], "failures", name}] {
+            write(own, "{mttf: 3y, mttr: 4h}");
+          });
 }
 
 void BriefForm::add_component(std::size_t c, const WrittenAt& at) {
@@ -251,13 +262,15 @@ void BriefForm::add_component(std::size_t c, const WrittenAt& at) {
                move_to_domain);
     QStringList groups;
     QStringList own;
+    bool is_alone = false;
     for (const TopologyGroup& group : topology.groups) {
       groups << text(group.whole_name());
       if (contains(group.members, Ref{false, c})) own << groups.back();
+      is_alone = is_alone || group.all_members() == std::vector{Ref{false, c}};
     }
     groups.removeDuplicates();
     own.removeDuplicates();
-    if (own.size() < 2 && !component.is(Part::forwarder))
+    if (own.size() < 2 && !is_alone && !component.is(Part::forwarder))
       add_choice(tr("Group"), groups, own.value(0), move_to_group);
   }
   if (component.is(Part::end_point)) {

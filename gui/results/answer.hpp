@@ -27,6 +27,7 @@ struct Answer {
   std::shared_ptr<const RunResult> result = {};
   std::shared_ptr<const Summaries> summaries = {};  ///< none: the runs go on
   std::size_t service = 0;
+  QString why_old = {};  ///< empty: it is of the design and the settings as they are now
 
   bool is_known() const {
     return result && result->outcome.summary.runs > 0 &&

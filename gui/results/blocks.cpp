@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "engine/base/lists.hpp"
 #include "gui/look/words.hpp"
@@ -194,9 +195,12 @@ double add_lengths(Poster& poster, Column at, const Answer& answer) {
   std::vector<double> edges(kRoundTimes_s.begin(), kRoundTimes_s.end());
   if (rto_s) add_once(edges, *rto_s);
   std::ranges::sort(edges);
+  std::map<double, double> surviving;  // each takes a pass over all lengths
+  for (const double edge : edges)
+    surviving[edge] = edge > lengths.largest() ? 0.0 : lengths.survival(edge);
   // The edge that parts the fewest outages from their neighbours goes first.
   const auto longer = [&](std::size_t i) {
-    return i == 0 ? 1.0 : i > edges.size() ? 0.0 : lengths.survival(edges[i - 1]);
+    return i == 0 ? 1.0 : i > edges.size() ? 0.0 : surviving.at(edges[i - 1]);
   };
   const auto share = [&](std::size_t i) { return std::max(0.0, longer(i) - longer(i + 1)); };
   while (edges.size() > 1) {

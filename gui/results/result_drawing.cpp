@@ -111,8 +111,8 @@ QString mark_load(Diagram& diagram, const Answer& answer) {
     }
   }
   const FigureEstimate* const lost = figure_called(answer.estimates(), "utilisation_with_one_lost");
-  const QString busiest = Results::tr("The busiest part uses %1 of its capacity.")
-                              .arg(share_text(highest.estimate.value));
+  QString busiest = Results::tr("The busiest part uses %1 of its capacity.")
+                        .arg(share_text(highest.estimate.value));
   if (lost == nullptr || !std::isfinite(lost->estimate.value)) return busiest;
   return busiest + " " +
          Results::tr("After the worst single failure it would need %1.")

@@ -131,7 +131,10 @@ void ResultsPage::start() {
     from_ = document_.topology()->input_hash;
     question_ = controls_->question();
     answer_ = {{topology, document_.positions()}};
-    services_->clear();
+    {
+      const QSignalBlocker quiet(services_);
+      services_->clear();
+    }
     summaries_ = std::make_shared<Summaries>();
     job_.start(topology, campaign,
                summarise_into(summaries_, document_.loaded(), topology, controls_->trim()));
@@ -165,6 +168,8 @@ void ResultsPage::show_age() {
       : controls_->question() != question_ ? tr("The settings have changed since: start again.")
                                            : QString());
   stale_->setVisible(!stale_->text().isEmpty());
+  answer_.why_old = stale_->text();
+  Q_EMIT answer_changed();
 }
 
 /// Only the view that is looked at is renewed.
@@ -173,10 +178,9 @@ void ResultsPage::show_answer() {
   views_.button(static_cast<int>(view_))->setChecked(true);
   services_->setVisible(services_->count() > 1);
   controls_->show_state();
-  show_age();
   const bool is_running = job_.state() != RunJob::State::idle;
   if (!answer_.result && !is_running && document_.topology()) answer_.drawn = document_.drawn();
-  Q_EMIT answer_changed();
+  show_age();
   const bool is_drawing = view_ >= View::shares && view_ <= View::plain;
   stack_->setCurrentIndex(is_drawing ? 1 : std::max(0, static_cast<int>(view_) - 3));
   if (!isVisible() && !answer_.summaries) return;
@@ -204,7 +208,8 @@ void ResultsPage::show_answer() {
 std::vector<Chart> ResultsPage::charts() const {
   std::vector<Chart> all =
       answer_.is_known() ? charts_of(*answer_.result, answer_.service) : std::vector<Chart>{};
-  std::ranges::stable_partition(all, [](const Chart& chart) { return chart.key != "convergence"; });
+  std::stable_partition(all.begin(), all.end(),
+                        [](const Chart& chart) { return chart.key != "convergence"; });
   return all;
 }
 

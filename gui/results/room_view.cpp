@@ -36,6 +36,13 @@ void RoomView::paint_page(QPainter& painter, const QRectF& box, const Theme& the
   const auto show = [&](const Composer& composer) {
     paint_to_fit(painter, inside, theme, composer, scale);
   };
+  Poster age(theme, inside.width() / scale);
+  age.write(answer_.why_old, {TypeSize::note, &Theme::warm, Weight::bold}, {}, age.width());
+  painter.save();
+  painter.translate(inside.bottomLeft());
+  painter.scale(scale, scale);
+  age.paint(painter);
+  painter.restore();
   if (!answer_.is_known()) {
     return show([](Poster& poster) {
       poster.write(tr("There is no result yet."), {TypeSize::sentence}, {}, poster.width());

@@ -345,10 +345,6 @@
         </translation>
     </message>
     <message>
-        <source>The parts and their values are the same.</source>
-        <translation>구성 요소와 값이 모두 같습니다.</translation>
-    </message>
-    <message>
         <source>Now a single point of failure: %1.</source>
         <translation>새로 생긴 단일 장애점: %1.</translation>
     </message>
@@ -397,6 +393,18 @@
         <source>%1 less</source>
         <comment>than in the first design</comment>
         <translation>%1 감소</translation>
+    </message>
+    <message>
+        <source>Down least, and too close to tell apart: %1.</source>
+        <translation>중단 시간이 가장 짧고 서로 구별되지 않는 설계: %1.</translation>
+    </message>
+    <message>
+        <source>The designs are the same.</source>
+        <translation>두 설계는 같습니다.</translation>
+    </message>
+    <message>
+        <source>The parts have the same values, but are arranged or used otherwise.</source>
+        <translation>구성 요소의 값은 같지만 배치나 용도가 다릅니다.</translation>
     </message>
 </context>
 <context>
@@ -1465,6 +1473,10 @@
     <message>
         <source>That does not fit this design: %1.</source>
         <translation>이 설계에는 추가할 수 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>%1 would have no member left.</source>
+        <translation>%1 그룹에 구성원이 남지 않습니다.</translation>
     </message>
 </context>
 <context>

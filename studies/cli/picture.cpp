@@ -58,20 +58,20 @@ std::string counted_name(const std::string& name, std::size_t count) {
 }  // namespace
 
 std::string picture_svg(const Report& report, Language language, std::size_t service) {
-  const Table table = table_of(report.topology);
+  const nines::Table table = table_of(report.topology);
   if (std::max(table.box.width, table.box.height) > kLargestPicture) return {};
   const Wording say(language);
   const Blame blame = blame_of(report, language, service);
   constexpr const char* kName = R"(class="name")";
   std::string out;
-  for (const Table::Column& column : table.columns) {
+  for (const nines::Table::Column& column : table.columns) {
     const double share = blame.among(column.domains).share.value;
     out += rect_tag(column.box, column.depth % 2 == 0 ? "place" : "inner") +
            text_tag({column.box.x + 12, column.box.y + 18},
                     counted_name(column.name, column.domains.size()) +
                         (share < 0.01 ? "" : ": " + say.share(share)));
   }
-  for (const Table::Row& row : table.rows) {
+  for (const nines::Table::Row& row : table.rows) {
     const double y = row.box.middle().y;
     if (row.group)
       out += rect_tag(row.box, "", 8) + text_tag({16, y}, shortened(row.key, 22), kName);
@@ -82,12 +82,12 @@ std::string picture_svg(const Report& report, Language language, std::size_t ser
     if (cause.share.value >= 0.01)
       out += text_tag({row.box.right() + 76, y}, shortened(cause.words, 36));
   }
-  for (const Table::Inner& inner : table.inners) {
+  for (const nines::Table::Inner& inner : table.inners) {
     out += rect_tag(inner.box, "", 8) + text_tag({inner.box.x + 8, inner.box.y + 12},
                                                  report.topology.groups[inner.group].whole_name());
   }
   for (const Way& way : table.flows) out += line_tag(way, R"x(marker-end="url(#head)")x");
-  for (const Table::Line& line : table.lines) {
+  for (const nines::Table::Line& line : table.lines) {
     if (!line.implied) {
       out += line_tag(line.way, line.connection.kind == Connection::Kind::link
                                     ? ""
@@ -100,7 +100,7 @@ std::string picture_svg(const Report& report, Language language, std::size_t ser
     if (first && second && pair.share >= 0.01)
       out += line_tag(way_between(table, *first, *second), R"(class="heavy")");
   }
-  for (const Table::Card& card : table.cards) {
+  for (const nines::Table::Card& card : table.cards) {
     double share = 0.0;
     for (const std::size_t part : card.parts) {
       if (const auto at = blame.of_component.find(part); at != blame.of_component.end())

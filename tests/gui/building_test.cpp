@@ -61,7 +61,7 @@ TEST(Building, NextStepsLeadFromNothingToADesignWithAnObjective) {
 TEST(Building, EachNewRackTakesItsShareOfEachGroupAndLosesPower) {
   DocumentEdit edit(kShop);
   std::vector<std::string> taken;
-  for (const char* rack : {"a", "b", "c"}) {
+  for (const char* rack : {"rack-a", "rack-b", "rack-c"}) {
     const std::vector<std::string> parts = parts_for_new_rack(topology_of(edit));
     taken.push_back(joined(parts, " "));
     ASSERT_TRUE(add_rack(edit, rack, parts));
@@ -73,6 +73,40 @@ TEST(Building, EachNewRackTakesItsShareOfEachGroupAndLosesPower) {
     EXPECT_EQ(c.domains.size(), c.is(Part::end_point) ? 1U : 0U) << c.name;
     EXPECT_EQ(c.failures().empty(), c.is(Part::client)) << c.name;
   }
+}
+
+TEST(Building, APartInANewRackStaysInItsZone) {
+  const Loaded zones = load_topology_file(library_path("two-regions"));
+  const auto failing_with = [&](const std::vector<std::string>& parts) {
+    DocumentEdit edit(zones.source.text());
+    EXPECT_TRUE(add_rack(edit, "rack-1", parts));
+    const Topology after = topology_of(edit);
+    std::vector<std::string> domains;
+    for (const auto& [domain, members] : after.members_by_domain()) {
+      if (std::ranges::any_of(members,
+                              [&](std::size_t c) { return after.components[c].name == parts[0]; }))
+        domains.push_back(after.components[domain].own_name());
+    }
+    return joined(domains, " ");
+  };
+  EXPECT_EQ(failing_with({"db-1a"}), "region-1 zone-1a rack-1");
+  EXPECT_EQ(failing_with({"db-1a", "db-2a"}), "region-1 zone-1a rack-1");
+  EXPECT_EQ(joined(parts_for_new_rack(*zones.topology), " "), "gw-1a app-1a-1 app-1a-2 db-1a");
+}
+
+TEST(Building, TheLinksAndStreamsOfATwinAreLikeThoseOfItsModel) {
+  DocumentEdit edit(kShop);
+  ASSERT_TRUE(edit.set({"streams", "far"}, "{to: db-2, lag: 9s}") &&
+              add_component(edit, "sw", "{kind: switch}", {}) &&
+              edit.set({"links", "cable"},
+                       "{between: [sw, db-2], failures: {cut: {mttf: 7y, mttr: 1h}}}") &&
+              link_the_rest(edit));
+  ASSERT_EQ(add_twin(edit, "db-2"), "db-3");
+  EXPECT_NE(edit.text().find("{to: db-3, lag: 9s}"), std::string::npos) << edit.text();
+  EXPECT_NE(edit.text().find("{between: [sw, db-3], failures: {cut: {mttf: 7y, mttr: 1h}}}"),
+            std::string::npos)
+      << edit.text();
+  EXPECT_EQ(problems_of(loaded_of(edit.text())), "");
 }
 
 TEST(Building, APartThatLeavesAGroupTakesItsWeightAlong) {
@@ -124,6 +158,10 @@ std::string mended(const std::function<bool(DocumentEdit&)>& change) {
 
 TEST(Mends, OfWhatIsDrawnLeaveNoProblem) {
   EXPECT_EQ(mended([](auto& edit) { return remove(edit, {"db-2"}); }), "single db");
+  EXPECT_EQ(mended([](auto& edit) {
+              return remove(edit, {"db-2"}) && edit.set({"groups", "db", "colour"}, "red");
+            }).substr(0, 15),
+            "take out colour");
   EXPECT_EQ(mended([](auto& edit) { return remove(edit, {"web-2"}); }), "write need: 2");
   EXPECT_EQ(mended([](auto& edit) { return add_link(edit, "users", "web-1"); }), "link");
   EXPECT_EQ(mended([](auto& edit) {

@@ -237,6 +237,18 @@ TEST_F(Meeting, ShowsTheResultToTheRoomAndPrintsIt) {
   EXPECT_TRUE(w.results().isVisible() && !w.isFullScreen());
 }
 
+TEST_F(Meeting, IsToldInTheRoomThatAResultIsOldAndOfWhatWasSimulated) {
+  MainWindow& w = window();
+  run_library("web-shop-in-use", 64);
+  const QImage fresh = w.room().grab().toImage();
+  w.results().findChild<QCheckBox*>("untouched")->setChecked(true);
+  EXPECT_NE(w.room().grab().toImage(), fresh);
+  w.run();
+  settle();
+  EXPECT_TRUE(w.results().answer().drawn.topology->work.empty());
+  EXPECT_TRUE(w.results().answer().why_old.isEmpty());
+}
+
 TEST_F(Meeting, KeepsItsDesignsThroughALesson) {
   MainWindow& w = window();
   w.open_library("web-shop");
