@@ -1,6 +1,12 @@
 #!/usr/bin/env bash
-# Takes the pictures under docs/pictures/gui from the real program, in both languages, light and dark.
+# Takes the pictures under docs/pictures/gui from the real program: English light, Korean dark.
+set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 cmake --build build/release --target nines_shots
-mkdir -p docs/pictures/gui
-QT_QPA_PLATFORM=offscreen build/release/tests/nines_shots docs/pictures/gui "$@"
+all=$(mktemp -d)
+trap 'rm -r "$all"' EXIT
+build/release/tests/nines_shots "$all" en-light-1366-100 ko-dark-1366-100
+for screen in start design results shares comparison playback lesson; do
+  cp "$all/$screen-en-light-1366-100.png" "docs/pictures/gui/$screen-en.png"
+  cp "$all/$screen-ko-dark-1366-100.png" "docs/pictures/gui/$screen-ko.png"
+done
