@@ -1,7 +1,7 @@
 # Many questions of a model, and the command line.
 configure_file(nines_version.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp store/*.cpp study/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp store/*.cpp study/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
 # Runs with copies spend their time here: optimised in full.
 file(GLOB_RECURSE copies CONFIGURE_DEPENDS copies/*.cpp)
@@ -47,7 +47,7 @@ if(pybind11_FOUND)
   install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER} COMPONENT python)
 endif()
 
-file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/summary/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/purchase/*.cpp cli/summary/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
 target_link_libraries(nines_cli PUBLIC nines_studies nines_table PRIVATE CLI11::CLI11 nines_quick)

@@ -101,7 +101,8 @@ class Worker final : public BlockWorker {
     observer_.close(simulator_.moment());
     tally_.close(simulator_.moment(), tallied_);
     if (!costs_.idle()) {
-      costs_.close(simulator_.now(), observer_.down_s(), tally_.lost_writes(), tallied_.costs);
+      costs_.close(simulator_.now(), observer_.down_s(), observer_.failed_requests(),
+                   tally_.lost_writes(), tallied_.costs);
     }
     // Outages of this horizon that it cuts off: followed until the objective is met or missed.
     const double decided_s = std::nextafter(observer_.decided_by_s(), 1e300);

@@ -208,6 +208,7 @@ void BlockSeries::add_copies(const System& system, const RunsSummary& block) {
   double damage = system.costs.lost_write * lost_writes_in(system, block);
   for (std::size_t s = 0; s < system.costs.downtime_per_s.size(); ++s) {
     damage += system.costs.downtime_per_s[s] * block.services[s].down.x;
+    damage += system.costs.failed_request[s] * block.services[s].unserved.x;
   }
   damage_.push_back(damage * kYear_s / block.observed_s);
   add_costs_with_copies();

@@ -559,6 +559,11 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
   }
   double dearest_outage = 0.0;
   for (const double per_s : compiled.downtime_per_s) dearest_outage += per_s * assumed_s;
+  for (std::size_t s = 0; s < compiled.failed_request.size(); ++s) {
+    const double offered_per_s = summary.services[s].offered / summary.observed_s;
+    if (compiled.failed_request[s] > 0)
+      dearest_outage += compiled.failed_request[s] * offered_per_s * assumed_s;
+  }
   const CostSummary& seen = summary.costs;
   CostEstimates costs;
   costs.currency = compiled.currency;
@@ -594,8 +599,9 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
   const double sure = costs.capital + costs.running;
   // What members cost that are there at times is a part of the sum, and of what runs.
   if (!compiled.rents.empty()) {
-    costs.running += (seen.all.x - seen.repairs.x - seen.downtime.x - seen.lost.x) * per_year /
-                     static_cast<double>(summary.runs);
+    costs.capital += seen.all.y * per_year / static_cast<double>(summary.runs);
+    costs.running += (seen.all.x - seen.all.y - seen.repairs.x - seen.downtime.x - seen.lost.x) *
+                     per_year / static_cast<double>(summary.runs);
   }
   costs.all = map_rising(costs.all, [&](double x) { return sure + x; });
   return costs;

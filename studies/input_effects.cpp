@@ -2,13 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <regex>
-
-#include <fmt/format.h>
 
 #include "studies/compare.hpp"
 #include "studies/other_inputs.hpp"
-#include "topologies/language/quantity.hpp"
+#include "studies/study/shift.hpp"
 
 namespace nines {
 namespace {
@@ -18,49 +15,6 @@ constexpr double kEffort_s = 20.0;    // of all trials together, unless each wou
 constexpr double kLeastShare = 0.25;  // this share of the runs of a result
 constexpr std::uint64_t kBlocksOfPairs = 20;  // for an interval of paired differences
 constexpr double kLeastChange = 0.03;         // of the downtime, that is told
-
-const Doubt* doubt_of(const Topology& topology, const Input& input) {
-  const auto at = std::ranges::find(topology.doubts, input.place.begin,
-                                    [](const Doubt& d) { return d.place.begin; });
-  return at == topology.doubts.end() ? nullptr : &*at;
-}
-
-/// Of a text that begins with a number.
-std::string multiplied_text(const std::string& text, double factor) {
-  const std::size_t digits = number_length(text);
-  const double value = parse_number(text.substr(0, digits)).value.value_or(0.0);
-  return fmt::format("{:.12g}{}", value * factor, text.substr(digits));
-}
-
-/// Each duration in a law; its shape stays.
-std::string stretched_law(const std::string& text, double factor) {
-  static const std::regex duration("(^|[ =(])([0-9.]+(e[-+]?[0-9]+)? ?[a-zµ]+)(?=$|[ )])");
-  std::string out;
-  std::size_t done = 0;
-  for (std::sregex_iterator at(text.begin(), text.end(), duration), end; at != end; ++at) {
-    if (!parse_quantity(at->str(2), Dimension::duration).value) continue;
-    const auto begin = static_cast<std::size_t>(at->position(2));
-    out += text.substr(done, begin - done) + multiplied_text(at->str(2), factor);
-    done = begin + static_cast<std::size_t>(at->length(2));
-  }
-  return out + text.substr(done);
-}
-
-/// `end`: 0 for the smaller value, 1 for the larger.
-std::string text_at(std::size_t end, const Input& input, const Doubt* doubt) {
-  if (doubt != nullptr) {
-    return doubt->before +
-           multiplied_text(doubt->text, (end == 0 ? doubt->low : doubt->high) / doubt->value) +
-           doubt->after;
-  }
-  const double factor = end == 0 ? 0.5 : 2.0;
-  const Parameter& p = *input.parameter;
-  if (p.type == Type::law) return stretched_law(input.text, factor);
-  const bool is_share =
-      p.type == Type::quantity && p.dimension == Dimension::fraction && p.high <= 1.0;
-  const double share = is_share ? parse_quantity(input.text, p.dimension).value.value_or(0.0) : 0.0;
-  return multiplied_text(input.text, factor / (1.0 + (factor - 1.0) * share));
-}
 
 struct Trial {
   PreparedPtr topology;
@@ -130,7 +84,7 @@ InputEffects try_inputs(const Loaded& loaded, const Campaign& campaign,
     if (progress) progress(static_cast<double>(i) / static_cast<double>(trials));
     InputEffect& effect = all.effects[i / 2];
     const Input& input = effect.input;
-    const std::string text = text_at(i % 2, input, doubt_of(topology, input));
+    const std::string text = shifted_text(topology, input, i % 2 == 0 ? 0.5 : 2.0);
     const Loaded other = with_inputs(loaded, {{input.place.begin, text}});
     if (!other.topology || (other.topology->input_hash == topology.input_hash)) continue;
     const Trial trial(other.topology, each);

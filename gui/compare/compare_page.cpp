@@ -198,12 +198,12 @@ void ComparePage::take_back() {
 }
 
 void ComparePage::show_poster() {
-  std::vector<Candidate> designs;
+  std::vector<ShownDesign> designs;
   for (const Listed& design : designs_)
     designs.push_back({design.name, {design.topology}, compared(design)});
   if (designs.empty() && document_.topology())
     designs.push_back({document_.name(), {document_.topology()}});
-  const bool is_known = !designs.empty() && std::ranges::all_of(designs, &Candidate::figures);
+  const bool is_known = !designs.empty() && std::ranges::all_of(designs, &ShownDesign::figures);
   const QString words = running()            ? progress_
                         : is_known           ? note()
                         : designs.size() > 1 ? tr("Press Compare.")

@@ -20,14 +20,14 @@ constexpr double kBetween = 32.0;
 constexpr double kDrawingHeight = 216.0;
 constexpr Poster::Ink kSmall{TypeSize::note, &Theme::faint};
 
-const ServiceEstimates* service_in(const Candidate& design, const std::string& name) {
+const ServiceEstimates* service_in(const ShownDesign& design, const std::string& name) {
   if (design.figures == nullptr) return nullptr;
   const std::vector<ServiceEstimates>& all = design.figures->estimates.services;
   const auto at = std::ranges::find(all, name, &ServiceEstimates::name);
   return at == all.end() ? nullptr : &*at;
 }
 
-const Difference* difference_in(const Candidate& design, Compared measure,
+const Difference* difference_in(const ShownDesign& design, Compared measure,
                                 const std::string& service) {
   if (design.figures == nullptr) return nullptr;
   const std::vector<Difference>& all = design.figures->differences;
@@ -38,12 +38,12 @@ const Difference* difference_in(const Candidate& design, Compared measure,
 }
 
 /// The service whose downtime differs most; the others are under "All figures".
-std::string service_of(const std::vector<Candidate>& designs) {
+std::string service_of(const std::vector<ShownDesign>& designs) {
   std::string name = designs[0].drawn.topology->services.empty()
                          ? ""
                          : designs[0].drawn.topology->services[0].name;
   double most = 0.0;
-  for (const Candidate& design : designs) {
+  for (const ShownDesign& design : designs) {
     for (const TopologyService& service : design.drawn.topology->services) {
       const Difference* const d = difference_in(design, Compared::unavailability, service.name);
       if (d == nullptr || !d->sure() || std::abs(d->difference.value) <= most) continue;
@@ -54,7 +54,7 @@ std::string service_of(const std::vector<Candidate>& designs) {
   return name;
 }
 
-QString amount_of(const Candidate& design, Compared measure, double value) {
+QString amount_of(const ShownDesign& design, Compared measure, double value) {
   const Estimates& all = design.figures->estimates;
   value *= all.per.years();
   if (measure == Compared::unavailability) return duration(value * kYear_s);
@@ -63,7 +63,7 @@ QString amount_of(const Candidate& design, Compared measure, double value) {
              : text(cli::rough(value));
 }
 
-QString change_of(const Candidate& design, const Difference& d) {
+QString change_of(const ShownDesign& design, const Difference& d) {
   if (is_none(d)) return Comparing::tr("no difference");
   if (!d.sure()) return Comparing::tr("may be chance");
   return (d.difference.value > 0 ? Comparing::tr("%1 more", "than in the first design")
@@ -71,16 +71,16 @@ QString change_of(const Candidate& design, const Difference& d) {
       .arg(amount_of(design, d.measure, std::abs(d.difference.value)));
 }
 
-QString sentence_on(const std::vector<Candidate>& designs, const std::string& service) {
+QString sentence_on(const std::vector<ShownDesign>& designs, const std::string& service) {
   if (designs.size() < 2) return Comparing::tr("Compare two designs under the same luck.");
-  const auto down = [&](const Candidate& design) {
+  const auto down = [&](const ShownDesign& design) {
     const ServiceEstimates* const s = service_in(design, service);
     return s == nullptr ? 2.0 : s->unavailability.value;
   };
-  if (std::ranges::any_of(designs, [&](const Candidate& design) { return down(design) > 1.0; }))
+  if (std::ranges::any_of(designs, [&](const ShownDesign& design) { return down(design) > 1.0; }))
     return Comparing::tr("Which design is down less?");
   const bool by_run = designs[0].figures->estimates.per.run;
-  const auto differs = [&](const Candidate& design) {
+  const auto differs = [&](const ShownDesign& design) {
     const Difference* const d = difference_in(design, Compared::unavailability, service);
     return d != nullptr && d->sure() && !is_none(*d);
   };
@@ -89,16 +89,16 @@ QString sentence_on(const std::vector<Candidate>& designs, const std::string& se
         .arg(whole(static_cast<double>(designs[0].figures->outcome.summary.runs)));
   }
   if (designs.size() > 2) {
-    const Candidate& best = *std::ranges::min_element(designs, {}, down);
+    const ShownDesign& best = *std::ranges::min_element(designs, {}, down);
     // Differences are known from the first design; between the others the intervals decide.
-    const auto is_behind = [&](const Candidate& other) {
+    const auto is_behind = [&](const ShownDesign& other) {
       if (&best == designs.data() || &other == designs.data())
         return differs(&best == designs.data() ? other : best);
       return service_in(other, service)->unavailability.low >
              service_in(best, service)->unavailability.high;
     };
     QStringList leading;
-    for (const Candidate& design : designs) {
+    for (const ShownDesign& design : designs) {
       if (&design == &best || !is_behind(design)) leading << design.name;
     }
     if (leading.size() > 1)
@@ -122,7 +122,7 @@ QString names_in_words(std::vector<std::string> names) {
   return text(cli::Wording(language_of_window()).names(names));
 }
 
-QStringList differences_in_words(const Candidate& first, const Candidate& other,
+QStringList differences_in_words(const ShownDesign& first, const ShownDesign& other,
                                  const std::string& service, std::size_t most) {
   QStringList lines;
   const std::vector<Alteration> all = alterations(*first.drawn.topology, *other.drawn.topology);
@@ -166,8 +166,8 @@ QStringList differences_in_words(const Candidate& first, const Candidate& other,
 }
 
 /// What is gone is dashed, if nothing is new; what is new has a ring.
-void add_drawing(Poster& poster, const QRectF& box, const Candidate& first,
-                 const Candidate& design) {
+void add_drawing(Poster& poster, const QRectF& box, const ShownDesign& first,
+                 const ShownDesign& design) {
   QStringList gone;
   QStringList added;
   for (const Alteration& a : alterations(*first.drawn.topology, *design.drawn.topology)) {
@@ -189,7 +189,7 @@ void add_drawing(Poster& poster, const QRectF& box, const Candidate& first,
                  [diagram, box](QPainter& painter) { diagram->paint_into(painter, box, 0.8); });
 }
 
-double add_measure(Poster& poster, double y, double width, const std::vector<Candidate>& two,
+double add_measure(Poster& poster, double y, double width, const std::vector<ShownDesign>& two,
                    const Difference& d) {
   const double most = std::max(d.first.value, d.other.value);
   const bool is_sure = d.sure() && !is_none(d);
@@ -222,7 +222,7 @@ double add_measure(Poster& poster, double y, double width, const std::vector<Can
          4;
 }
 
-QString main_cause_of(const Candidate& design, const ServiceEstimates& s) {
+QString main_cause_of(const ShownDesign& design, const ServiceEstimates& s) {
   const ComparedDesign& f = *design.figures;
   const Campaign campaign = campaign_for(*design.drawn.topology);
   const auto service = static_cast<std::size_t>(&s - f.estimates.services.data());
@@ -233,7 +233,7 @@ QString main_cause_of(const Candidate& design, const ServiceEstimates& s) {
              : text(headline.causes[0].words) + ", " + share_text(headline.causes[0].share.value);
 }
 
-void add_two(Poster& poster, double y, const std::vector<Candidate>& two,
+void add_two(Poster& poster, double y, const std::vector<ShownDesign>& two,
              const std::string& service) {
   const double width = (poster.width() - 2 * kBetween) / 3;
   const auto left_of = [&](std::size_t i) { return static_cast<double>(i) * (width + kBetween); };
@@ -308,15 +308,15 @@ void add_two(Poster& poster, double y, const std::vector<Candidate>& two,
 }
 
 /// A row for each design.
-void add_many(Poster& poster, double y, const std::vector<Candidate>& designs,
+void add_many(Poster& poster, double y, const std::vector<ShownDesign>& designs,
               const std::string& service) {
   const double width = (poster.width() - 2 * kBetween) / 3;
   double most = 0.0;
-  for (const Candidate& design : designs) {
+  for (const ShownDesign& design : designs) {
     if (const ServiceEstimates* const s = service_in(design, service))
       most = std::max(most, s->unavailability.value);
   }
-  for (const Candidate& design : designs) {
+  for (const ShownDesign& design : designs) {
     poster.rule({0, y}, poster.width());
     y += kSpace;
     double below = poster.write(design.name, {TypeSize::heading}, {0, y}, width).bottom();
@@ -355,7 +355,7 @@ bool is_none(const Difference& d) {
   return most <= 1e-12 * std::abs(d.first.value);
 }
 
-void compose_comparison(Poster& poster, const std::vector<Candidate>& designs,
+void compose_comparison(Poster& poster, const std::vector<ShownDesign>& designs,
                         const QString& note) {
   const std::string service = designs.empty() ? "" : service_of(designs);
   double y = poster.write(sentence_on(designs, service), {TypeSize::sentence}, {}, poster.width())

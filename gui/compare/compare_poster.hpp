@@ -9,14 +9,14 @@
 
 namespace nines::gui {
 
-struct Candidate {
+struct ShownDesign {
   QString name;
   Drawn drawn;
   const ComparedDesign* figures = nullptr;  ///< none: it has not been compared yet
 };
 
 /// The first design is the one that the others are compared with. `note`: below the sentence.
-void compose_comparison(Poster& poster, const std::vector<Candidate>& designs, const QString& note);
+void compose_comparison(Poster& poster, const std::vector<ShownDesign>& designs, const QString& note);
 
 /// Certain, and none but for rounding.
 bool is_none(const Difference& difference);

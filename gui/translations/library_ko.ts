@@ -783,6 +783,30 @@
    <translation>이 모드로 고장 날 때마다 드는 비용. 구성 요소의 `cost: {repair: …}`를 대신합니다.</translation>
   </message>
   <message>
+   <source>Number of components of this entry, from the first, that are bought already. Their `buy` is not paid again.</source>
+   <translation>이 항목의 구성 요소 가운데 이미 구매한 수(첫 번째부터). 그 `buy`는 다시 내지 않습니다.</translation>
+  </message>
+  <message>
+   <source>Prices of a crew.</source>
+   <translation>수리 인력의 가격.</translation>
+  </message>
+  <message>
+   <source>Running cost of the crew: a contract for support, pay for being on call.</source>
+   <translation>수리 인력의 운영비: 지원 계약, 대기 수당.</translation>
+  </message>
+  <message>
+   <source>Purchase price of each of the `spares`, paid once in the `lifetime` under `costs`.</source>
+   <translation>`spares` 하나의 구매 가격. `costs`의 `lifetime` 동안 한 번 냅니다.</translation>
+  </message>
+  <message>
+   <source>Name of what the load counts, if not requests: with `machines`, a plan calls 640/s 640 machines.</source>
+   <translation>부하가 요청이 아닐 때 세는 대상의 이름. `machines`이면 계획은 640/s를 640 machines라고 부릅니다.</translation>
+  </message>
+  <message>
+   <source>Cost of each request that is not served: a price of downtime that follows the load. It is added to `downtime_cost`.</source>
+   <translation>처리하지 못한 요청 하나의 비용: 부하에 따라 달라지는 중단 손실. `downtime_cost`에 더해집니다.</translation>
+  </message>
+  <message>
    <source>Price of each failure: visit, parts, work. A failure mode may have a `repair_cost` of its own.</source>
    <translation>고장 날 때마다 드는 비용: 출장, 부품, 작업. 고장 모드마다 `repair_cost`를 따로 설정할 수 있습니다.</translation>
   </message>

@@ -95,6 +95,7 @@ struct CompiledComponent {
   std::optional<double> capacity_per_s;
   int concurrency = 1;      ///< how many requests it works on at once
   double rent_per_s = 0.0;  ///< what it costs to run
+  double price = 0.0;       ///< to buy it; 0 if it is owned already
   double latency_s = 0.0;   ///< of a link or a device, one way
   bool restarts = false;
   bool forwards = false;
@@ -205,6 +206,8 @@ struct CompiledGroup {
   std::optional<Scaled> scaled;
   /// What its members have cost while they were there, where they come and go; none: nothing.
   FluidId rent = kNone<FluidId>;
+  /// Prices of members that come and go. The cell is 1 from when the member is first ordered.
+  std::vector<std::pair<CellId, double>> purchases;
   /// Where overload may feed itself.
   struct Overload {
     SignalId in_time{};                   ///< false while whatever it serves comes too late

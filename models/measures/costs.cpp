@@ -28,12 +28,14 @@ double CostMeter::rents_of(const State& state) const {
 
 void CostMeter::open(const State& state) {
   rents_before_ = rents_of(state);
+  opened_s_ = state.now_s;
   for (std::size_t i = 0; i < before_.size(); ++i) {
     before_[i] = failures_of(state, costs_.repairs[i].first);
   }
 }
 
-void CostMeter::close(const State& state, const std::vector<double>& down_s, double lost_writes,
+void CostMeter::close(const State& state, const std::vector<double>& down_s,
+                      const std::vector<double>& failed_requests, double lost_writes,
                       CostSummary& summary) {
   double repairs = 0.0;
   double visits = 0.0;
@@ -45,11 +47,18 @@ void CostMeter::close(const State& state, const std::vector<double>& down_s, dou
   }
   double downtime = 0.0;
   for (std::size_t s = 0; s < down_s.size(); ++s) downtime += down_s[s] * costs_.downtime_per_s[s];
+  for (std::size_t s = 0; s < failed_requests.size(); ++s) {
+    downtime += failed_requests[s] * costs_.failed_request[s];
+  }
+  double bought = 0.0;
+  for (const auto& [cell, per_s] : costs_.purchases) {
+    if (state.cells[index(cell)] != 0) bought += per_s * (state.now_s - opened_s_);
+  }
   const double lost = lost_writes * costs_.lost_write;
   add(summary.repairs, repairs, visits);
   add(summary.downtime, downtime, 0.0);
   add(summary.lost, lost, 0.0);
-  add(summary.all, repairs + downtime + lost + rents_of(state) - rents_before_, 0.0);
+  add(summary.all, repairs + downtime + lost + rents_of(state) - rents_before_ + bought, bought);
 }
 
 }  // namespace nines

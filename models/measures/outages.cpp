@@ -323,6 +323,7 @@ void OutageObserver::close_load(double t_s, std::uint32_t i) {
   const Load& load = loads_[i];
   ServiceSummary& sums = summary_->services[i];
   sums.offered += load.offered;
+  failed_requests_[i] = load.unserved;
   sums.response.add(load.response_s, load.responded);
   if (load.degraded_s > 0) sums.degraded.add(load.degraded_s, 0.0);
   if (load.unserved > 0) sums.unserved.add(load.unserved, 0.0);

@@ -182,6 +182,8 @@ class OutageObserver final : public Observer {
   double decided_by_s() const;
   /// Downtime in the run that was closed last, by service.
   const std::vector<double>& down_s() const { return down_s_; }
+  /// Requests that were not served in that run, by service.
+  const std::vector<double>& failed_requests() const { return failed_requests_; }
   /// What was seen since the last call.
   std::unique_ptr<RunsSummary> take();
   /// The same, while more is to come.
@@ -279,6 +281,7 @@ class OutageObserver final : public Observer {
   std::uint32_t run_ = 0;
   double opened_s_ = 0.0;
   std::vector<double> down_s_;  ///< by service, of the last run
+  std::vector<double> failed_requests_ = std::vector<double>(services_.size());  ///< likewise
   std::unique_ptr<RunsSummary> summary_;
 };
 

@@ -122,6 +122,17 @@ std::shared_ptr<const Record> crew_record() {
        law_of_time("notices_after",
                    "Time after which somebody notices what no alert has told the crew, where "
                    "alerts watch it. Default: never."),
+       record_of("cost",
+                 std::make_shared<Record>(Record{
+                     "crew cost",
+                     "Prices of a crew.",
+                     {quantity("run", Dimension::money_rate,
+                               "Running cost of the crew: a contract for support, pay for being on "
+                               "call."),
+                      quantity("spare", Dimension::money,
+                               "Purchase price of each of the `spares`, paid once in the "
+                               "`lifetime` under `costs`.")}}),
+                 "Prices of a crew."),
        later_key("hours", "calendars")}});
 }
 

@@ -44,7 +44,10 @@ std::shared_ptr<const Record> cost_record() {
               quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent."),
               quantity("repair", Dimension::money,
                        "Price of each failure: visit, parts, work. A failure mode may have a "
-                       "`repair_cost` of its own.")}});
+                       "`repair_cost` of its own."),
+              count("owned", 1e6, "", "",
+                    "Number of components of this entry, from the first, that are bought already. "
+                    "Their `buy` is not paid again.")}});
 }
 
 Parameter mean_time(std::string key, std::string help) {
@@ -277,6 +280,11 @@ void compile_replacements(CompiledComponent& component, const Settings& settings
 
 }  // namespace
 
+double purchase_price(const Settings& component) {
+  if (!component.has("cost") || component.record("cost").has("owned")) return 0.0;
+  return component.record("cost").number_or("buy", 0.0);
+}
+
 CompiledComponent compile_failing(const std::string& name, const Settings& settings,
                                   ModelBuilder& model, std::vector<CrewJob>& jobs) {
   CompiledComponent component;
@@ -286,6 +294,7 @@ CompiledComponent compile_failing(const std::string& name, const Settings& setti
   component.latency_s = settings.number_or("latency", 0.0);
   component.restarts = settings.has("restart");
   if (settings.has("cost")) component.rent_per_s = settings.record("cost").number_or("run", 0.0);
+  component.price = purchase_price(settings);
 
   std::vector<ModeSpec> specs;
   const std::vector<Entry>& failures = settings.table("failures");

@@ -41,4 +41,7 @@ Parameter latency_key();
 CompiledComponent compile_failing(const std::string& name, const Settings& settings,
                                   ModelBuilder& model, std::vector<CrewJob>& jobs);
 
+/// Price that is still to be paid for a component: 0 if the component is owned already.
+double purchase_price(const Settings& component);
+
 }  // namespace nines

@@ -1,4 +1,5 @@
-// Rent: what members cost that come and go, while they are there.
+// Rent: what members cost that come and go: their price when they first come, and their running
+// cost while they are there.
 #pragma once
 
 #include <string>
@@ -23,6 +24,8 @@ class Rent {
     CellId there{};
     TimerId starts{};
     double per_s = 0.0;
+    double price = 0.0;
+    CellId bought = kNone<CellId>;  ///< kNone: the member has no purchase price
   };
   std::vector<Member> members_;  ///< that have a price
   FluidId sum_ = kNone<FluidId>;

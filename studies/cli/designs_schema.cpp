@@ -60,24 +60,61 @@ std::string plan_schema() {
                                                     {"at_most", kNumber},
                                                     {"mean", estimate},
                                                     {"met_in_years", estimate}});
-  const Json design = object({{"design", kWhole},
-                              {"label", kText},
-                              {"verdict", {{"enum", {"open", "meets", "misses", "costs_more"}}}},
-                              {"runs", kWhole},
-                              {"on_front", kTruth}},
-                             {{"problem", kText},
-                              {"objectives", list_of(judged)},
-                              {"cost_per_year", estimate},
-                              {"unavailability", estimate},
-                              {"misses", kText},
-                              {"costs_more_by_per_year", kNumber},
-                              {"availability_met_in_runs", kNumber}});
-  const Json required = {{"seed", kWhole}, {"confidence", kNumber},
-                         {"study", kText}, {"topology", kText},
-                         {"sure", kTruth}, {"chosen", {{"type", Json::array({"integer", "null"})}}},
-                         {"runs", kWhole}, {"designs", list_of(design)}};
+  const auto said = [](Json schema, const char* help) {
+    schema["description"] = help;
+    return schema;
+  };
+  const Json chosen = {{"type", Json::array({"integer", "null"})}};
+  const Json costs =
+      object({{"buy", said(kNumber, "Purchases")},
+              {"buy_now", said(kNumber, "Part of the purchases that is paid on the first day")},
+              {"run", said(kNumber, "Running costs")},
+              {"repairs", said(estimate, "Cost of repairs")},
+              {"downtime", said(estimate, "Loss by downtime")},
+              {"failed_requests", said(estimate, "Loss by requests that are not served")},
+              {"lost_data", said(estimate, "Loss by acknowledged writes that are lost")},
+              {"all", said(estimate, "Sum of all parts")}});
+  const Json year =
+      object({{"paid", said(kNumber, "Mean payments of the year")},
+              {"lost", said(kNumber, "Mean losses of the year")},
+              {"downtime_s", said(estimate, "Mean downtime of the weakest service in the year")}});
+  const Json doubt = object({{"path", said(kText, "Keys that lead to the input")},
+                             {"text", said(kText, "The input as it is written")},
+                             {"tried", said(kText, "The value that was tried")},
+                             {"chosen", chosen},
+                             {"sure", kTruth}});
+  const Json design = object(
+      {{"design", kWhole},
+       {"label", kText},
+       {"verdict", {{"enum", {"open", "meets", "misses", "costs_more"}}}},
+       {"runs", kWhole},
+       {"on_front", kTruth}},
+      {{"problem", kText},
+       {"objectives", list_of(judged)},
+       {"cost_per_year", estimate},
+       {"unavailability", estimate},
+       {"misses", kText},
+       {"costs_more_by_per_year", kNumber},
+       {"availability_met_in_runs", kNumber},
+       {"reason", said(kText, "Why the design is chosen or not, in a few words")},
+       {"lifetime_costs", said(costs, "Costs over the lifetime, in parts")},
+       {"break_even_per_hour",
+        said(
+            estimate,
+            "Price of an hour of downtime at which the design costs as much as the chosen design")},
+       {"years",
+        said(list_of(year), "The years in order; of the chosen design and the runner-up")}});
+  const Json required = {
+      {"seed", kWhole}, {"confidence", kNumber}, {"study", kText}, {"topology", kText},
+      {"sure", kTruth}, {"chosen", chosen},      {"runs", kWhole}, {"designs", list_of(design)}};
   const Json optional = {
-      {"input_hash", kText}, {"horizon_s", kNumber}, {"objectives", list_of(bound)}};
+      {"input_hash", kText},
+      {"horizon_s", kNumber},
+      {"objectives", list_of(bound)},
+      {"lifetime_s", said(kNumber, "Seconds for which a purchase is used")},
+      {"currency", kText},
+      {"doubts",
+       said(list_of(doubt), "With --doubts or --report: the choice with one input changed")}};
   return with_head("result of nines plan", answer_of("plan", required, optional));
 }
 

@@ -252,7 +252,7 @@ std::string in_full(const ReportParts& parts) {
 
 }  // namespace
 
-std::string report_html(const ReportParts& parts) {
+std::string report_html(const ReportParts& parts, const std::string& first_page) {
   const Study& study = *parts.loaded.study;
   const StudyTexts& texts = parts.loaded.texts;
   const Topology& topology = *parts.loaded.base->topology;
@@ -262,7 +262,8 @@ std::string report_html(const ReportParts& parts) {
       "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" +
-      escaped(title) + "</title>\n<style>" + kStyle + "</style>\n</head>\n<body>\n<main>\n";
+      escaped(title) + "</title>\n<style>" + kStyle + "</style>\n</head>\n<body>\n" + first_page +
+      "<main>\n";
   out += "<h1>" + escaped(title) + "</h1>\n";
   if (parts.summary) out += summary_html(*parts.summary);
   if (!parts.picture.empty())

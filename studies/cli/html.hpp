@@ -23,6 +23,7 @@ struct ReportParts {
 
 /// Text, tables and figures; reads well printed, on a light and on a dark ground. No script,
 /// nothing from a network.
-std::string report_html(const ReportParts& parts);
+/// `first_page` is HTML that stands before all else.
+std::string report_html(const ReportParts& parts, const std::string& first_page = "");
 
 }  // namespace nines::cli

@@ -1,20 +1,19 @@
 // nines plan: the cheapest design of a study that meets its objectives.
-#include <algorithm>
 #include <array>
-#include <cmath>
+#include <cstdio>
+#include <filesystem>
 
 #include <fmt/format.h>
 
-#include "engine/base/json.hpp"
-#include "engine/base/lists.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
+#include "studies/cli/plan_output.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/cli/report.hpp"
+#include "studies/cli/purchase/purchase_html.hpp"
+#include "studies/cli/ranks.hpp"
 #include "studies/cli/studies.hpp"
-#include "studies/cli/study_output.hpp"
-#include "studies/study/plan.hpp"
+#include "studies/study/plan_store.hpp"
 #include "studies/study/runner.hpp"
 
 namespace nines::cli {
@@ -23,348 +22,63 @@ namespace {
 struct PlanOptions {
   std::string study;
   std::string seed;
+  std::string report;
+  std::string language = "en";
+  std::string store;
+  std::string command;
   unsigned threads = 0;
+  bool doubts = false;
   bool plain = false;
   Look look;
 };
 
-const char* word_of(Verdict verdict) {
-  constexpr std::array kWords{"open", "meets", "misses", "costs_more"};
-  return kWords.at(static_cast<std::size_t>(verdict));
+/// Simulates the blocks that a leader asks for.
+using PlanRunner = std::function<void(Leader&, const LoadedStudy&, CompiledDesigns&)>;
+
+void check_report(const PlanOptions& options, const LoadedStudy& loaded) {
+  namespace fs = std::filesystem;
+  if (options.report.empty()) return;
+  if (options.report == "-") throw UsageError("--report: expected the name of a file");
+  if (!options.store.empty() && fs::weakly_canonical(fs::absolute(options.report)) ==
+                                    fs::weakly_canonical(fs::absolute(options.store))) {
+    throw UsageError("--report and --store name the same file");
+  }
+  const StudyTexts& texts = loaded.texts;
+  std::vector<std::string> inputs{texts.path, texts.topology_path, texts.catalogue_path};
+  for (const auto& [name, content] : texts.files.contents) {
+    inputs.push_back((fs::path(texts.files.directory) / name).string());
+  }
+  check_output(options.report, inputs);
 }
 
-/// Its value is the one that the table has: see PlannedDesign::dearer_by.
-Estimate cost_of(const PlannedDesign& d) {
-  const Estimate cost = d.estimates.costs ? d.estimates.costs->all : Estimate{0.0, 0.0, 0.0};
-  return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
-          std::max(cost.high, d.cost_per_year)};
+void defend_and_say(const PlanOptions& options, const LoadedStudy& loaded, Purchase& purchase) {
+  static constexpr std::array kStages{"planning", "comparing designs", "following the years",
+                                      "trying doubts"};
+  StatusLine status(options.look);
+  take_time_to_stop();
+  defend(purchase, loaded,
+         {options.threads, &interrupted(), [&](PurchaseWork::Stage stage, double share) {
+            status.show(kStages.at(static_cast<std::size_t>(stage)), share);
+          }});
 }
 
-/// Those for all services, and those for single ones.
-std::vector<Bound> each_bound(const PlanQuestion& plan) {
-  std::vector<Bound> all;
-  for (const Bound& bound : plan.bounds) {
-    if (!bound.is_for_some()) all.push_back(bound);
-    append(all, bound.own);
-  }
-  return all;
+void say_that_it_stopped(const PlanOptions& options, const PlanResult& result, bool is_over) {
+  if (is_over) return say("Stopped after the plan: not all of its doubts were tried.\n");
+  say("Stopped after {} runs: what follows is not decided.\n", grouped(result.runs));
+  if (options.store.empty()) return;
+  say("What is done is in {}. To go on, give the same command again.\n", options.store);
 }
 
-/// Of the first objective; all have the same.
-double tolerance_percent(const PlanQuestion& plan) {
-  if (plan.bounds.empty()) return 0.0;
-  const Bound& first = plan.bounds.front();
-  const Bound& bound = first.own.empty() ? first : first.own.front();
-  const bool of_the_rest = bound.at_least && bound.limit < 1.0;
-  return 100.0 * bound.tolerance / (of_the_rest ? 1.0 - bound.limit : bound.limit);
-}
-
-std::string price_of(const Estimates& estimates, double value) {
-  return money(value) + (estimates.costs ? " " + estimates.costs->currency : "");
-}
-
-Json objectives_json(const PlannedDesign& d) {
-  Json all = Json::array();
-  for (const JudgedObjective& o : d.objectives) {
-    Json one = {{"measure", o.measure}, {o.at_least ? "at_least" : "at_most", o.limit}};
-    if (o.mean) one["mean"] = json_of(*o.mean);
-    if (o.years_met) one["met_in_years"] = json_of(*o.years_met);
-    all.push_back(std::move(one));
-  }
-  return all;
-}
-
-std::string plan_json(const LoadedStudy& loaded, const PlanResult& result) {
-  const Study& study = *loaded.study;
-  Json json = json_head("plan", *loaded.base->topology, Row().add("study", study.name));
-  json["seed"] = study.campaign.seed;
-  json["horizon_s"] = result.horizon.length_s();
-  json["confidence"] = study.plan.confidence;
-  json["sure"] = result.sure;
-  json["chosen"] = result.chosen ? Json(*result.chosen + 1) : Json(nullptr);
-  json["runs"] = result.runs;
-  json["objectives"] = Json::array();
-  for (const Bound& bound : each_bound(study.plan)) {
-    Json one = {{"measure", bound.measure},
-                {bound.at_least ? "at_least" : "at_most", bound.limit},
-                {"tolerance", bound.tolerance}};
-    if (!bound.service.empty()) one["service"] = bound.service;
-    json["objectives"].push_back(std::move(one));
-  }
-  json["designs"] = Json::array();
-  for (const PlannedDesign& d : result.designs) {
-    Json one = {{"design", d.number + 1},        {"label", study.label(d.number)},
-                {"verdict", word_of(d.verdict)}, {"runs", d.runs},
-                {"on_front", d.on_front},        {"cost_per_year", nullptr},
-                {"unavailability", nullptr}};
-    if (!d.problem.empty()) one["problem"] = d.problem;
-    if (!d.missed.empty()) one["misses"] = d.missed;
-    if (d.dearer_by) one["costs_more_by_per_year"] = *d.dearer_by;
-    if (d.runs_within) one["availability_met_in_runs"] = *d.runs_within;
-    if (d.runs > 0 && d.estimates.costs) one["cost_per_year"] = json_of(cost_of(d));
-    for (const ServiceEstimates& s : d.estimates.services) {
-      if (s.part_of || s.unavailability.value != d.unavailability) continue;
-      one["unavailability"] = json_of(s.unavailability);
-    }
-    if (d.runs > 0) one["objectives"] = objectives_json(d);
-    json["designs"].push_back(std::move(one));
-  }
-  return json.dump(2) + "\n";
-}
-
-/// Of the years, those that meet the availability objective.
-std::optional<Estimate> years_met(const PlannedDesign& d) {
-  for (const JudgedObjective& o : d.objectives) {
-    if (o.mean && o.years_met) return o.years_met;
-  }
-  return std::nullopt;
-}
-
-std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
-  const Study& study = *loaded.study;
-  const auto row_of = [&](const PlannedDesign& d) {
-    const std::optional<Estimate> met = years_met(d);
-    return design_row(study, d.number)
-        .add({{{"verdict", word_of(d.verdict)},
-               {"chosen", result.chosen == d.number},
-               {"on_front", d.on_front},
-               {"runs", d.runs},
-               {"cost_per_year", d.cost_per_year},
-               {"unavailability", d.unavailability},
-               {"availability_met_in_years", met ? Json(met->value) : Json()}}});
-  };
-  std::vector<Row> rows{row_of({})};
-  for (const PlannedDesign& d : result.designs) rows.push_back(row_of(d));
-  return csv_of(rows);
-}
-
-std::string load_text(const TooSmall& why) {
-  if (why.once_down == 1) return "too small once one server is down";
-  if (why.once_down > 1) return fmt::format("too small once {} servers are down", why.once_down);
-  if (!why.bottleneck) return "too small for its load";
-  return "too small: " + why.bottleneck->text();
-}
-
-/// "misses outages a year by 0.31", or in how few years an objective of single outages is met.
-std::string miss_text(const PlannedDesign& d) {
-  const std::string what = d.missed == "unavailability" ? "availability"
-                           : d.missed == "rto_s"        ? "rto"
-                           : d.missed == "rpo_writes"   ? "rpo"
-                           : d.missed == "rpo_s"        ? "rpo_time"
-                                                        : said_of(d.missed);
-  for (const JudgedObjective& o : d.objectives) {
-    if (o.measure != d.missed) continue;
-    if (!o.mean) {
-      return fmt::format("misses {} in {:.0f} % of years", what, 100 * (1 - o.years_met->value));
-    }
-    const double by = o.at_least ? o.limit - o.mean->value : o.mean->value - o.limit;
-    if (!(by > 0) || !std::isfinite(by)) break;
-    if (d.missed == "unavailability") {
-      return fmt::format("misses availability by {} a year", duration(by * kYear_s));
-    }
-    return fmt::format("misses {} by {}", what, amount_of(o.measure, by, 0.01 * by));
-  }
-  return "misses " + what;
-}
-
-/// Overload that `serves_at_least` allows: it is no downtime, and told all the same.
-std::string allowed_overload(const PlannedDesign& d) {
-  for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.part_of || !s.saturated_per_year_s) continue;
-    if (s.saturated_per_year_s->value <= 2.0 * s.downtime_per_year_s.value) continue;
-    return fmt::format("overloaded for {} a year", duration(s.saturated_per_year_s->value));
-  }
-  return {};
-}
-
-/// Why a design is not the answer, in a few words.
-std::string reason_of(const PlannedDesign& d, const PlanResult& result) {
-  const std::string overload = allowed_overload(d);
-  switch (d.verdict) {
-    case Verdict::meets:
-      return "meets them" + (overload.empty() ? "" : ", " + overload);
-    case Verdict::misses:
-      if (!d.problem.empty()) return "does not work: " + d.problem;
-      return d.too_small && d.missed == "unavailability" ? load_text(*d.too_small) : miss_text(d);
-    case Verdict::costs_more: {
-      const double more = d.dearer_by.value_or(0.0);
-      if (more >= std::max(result.cost_tolerance, 1e-9 * std::fabs(d.cost_per_year))) {
-        return fmt::format("costs {} more", price_of(d.estimates, more));
-      }
-      const bool longer =
-          result.chosen && d.unavailability > result.designs[*result.chosen].unavailability;
-      return longer ? "costs as much, is down longer" : "costs as much, within the tolerance";
-    }
-    case Verdict::open:
-      break;
-  }
-  return result.sure ? "" : "undecided";
-}
-
-/// How long a run is, and what that means for what comes once.
-std::string horizon_text(const PlanHorizon& horizon) {
-  std::string out = fmt::format("  each run: {}{}", span(horizon.length_s()),
-                                horizon.is_lifetime() ? ", the lifetime of what is bought" : "");
-  if (horizon.has_once()) out += "; what has one stated time comes once in it";
-  return out + "\n";
-}
-
-std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, const Paint& paint,
-                       double seconds) {
-  const Study& study = *loaded.study;
-  std::string out = paint.bold(study.title.empty() ? study.name : study.title) + "\n";
-  for (const Bound& bound : each_bound(study.plan)) {
-    const bool down = bound.measure == "unavailability";
-    out +=
-        fmt::format("  to meet{}: {}\n", bound.service.empty() ? "" : " by " + bound.service,
-                    down ? fmt::format("availability of at least {:.13g} %, that is downtime of "
-                                       "at most {} a year",
-                                       100.0 * (1.0 - bound.limit), duration(bound.limit * kYear_s))
-                         : fmt::format("{} {} {}", bound.at_least ? "at least" : "at most",
-                                       amount_of(bound.measure, bound.limit, 1e-6 * bound.limit),
-                                       said_of(bound.measure)));
-  }
-  const Objectives& o = loaded.base->topology->objectives;
-  std::vector<std::string> single;
-  if (o.rto_s) single.push_back("rto " + duration(*o.rto_s));
-  for (const TopologyService& service : loaded.base->topology->services) {
-    const std::optional<double> rto_s = service.objectives().rto_s;
-    if (rto_s) single.push_back(fmt::format("rto of {} {}", service.name, duration(*rto_s)));
-  }
-  if (o.rpo_writes) single.push_back("rpo " + number(*o.rpo_writes) + " writes");
-  if (o.rpo_s) single.push_back("rpo_time " + duration(*o.rpo_s));
-  if (!single.empty()) out += "  to meet in most years: " + joined(single, ", ") + "\n";
-  out += horizon_text(result.horizon);
-  out += paint.faint(
-      fmt::format("  {} · {} runs in all, in {} · seed {} · tolerance {:.3g} % of the bound\n\n",
-                  counted(result.designs.size(), "design"), grouped(result.runs), duration(seconds),
-                  study.campaign.seed, tolerance_percent(study.plan)));
-  return out;
-}
-
-std::string chosen_text(const Study& study, const PlanResult& result, const Paint& paint) {
-  if (!result.chosen && !result.sure) {
-    return paint.warm("Undecided: no design is known to meet the objectives.") + "\n";
-  }
-  if (!result.chosen) return paint.bad("No design meets the objectives.") + "\n";
-  const PlannedDesign& chosen = result.designs[*result.chosen];
-  std::string out = paint.good(paint.bold(fmt::format("Design {}: {}", chosen.number + 1,
-                                                      study.label(chosen.number)))) +
-                    "\n";
-  const Estimate cost = cost_of(chosen);
-  const std::string price =
-      fmt::format("{} a year{}", price_of(chosen.estimates, cost.value),
-                  cost.high > cost.low ? fmt::format(" ({})", interval(cost, money)) : "");
-  if (result.sure) {
-    out += fmt::format("  the cheapest that meets them, with a confidence of {:.10g} %: {}\n",
-                       100.0 * study.plan.confidence, price);
-  } else {
-    out += paint.warm("  undecided: the best guess so far, without the confidence asked for") +
-           fmt::format(": {}\n", price);
-  }
-  for (const ServiceEstimates& s : chosen.estimates.services) {
-    if (s.part_of) continue;
-    out += fmt::format("  {}: down {} a year ({})\n", s.name, duration(s.downtime_per_year_s.value),
-                       interval(s.downtime_per_year_s, duration));
-    if (is_too_narrow(s)) out += "  " + paint.warm(kTooNarrowWords) + "\n";
-  }
-  if (const std::optional<Estimate> met = years_met(chosen)) {
-    out += fmt::format("  the availability objective is met in {}\n",
-                       met->value == 1.0
-                           ? std::string("all years that were seen")
-                           : percent(met->value, 0.5 * (met->high - met->low)) + " % of years");
-  }
-  if (const std::string overload = allowed_overload(chosen); !overload.empty()) {
-    out += paint.warm("  " + overload + ": 'serves_at_least' says that this is enough") + "\n";
-  }
-  return out;
-}
-
-/// Downtime has its column in any case.
-bool has_column(const JudgedObjective& o) {
-  return o.measure != "unavailability" && o.measure != "downtime_per_year_s";
-}
-
-/// The figures of a design: cost, downtime, each further objective, years, runs.
-std::vector<std::string> figures_of(const PlannedDesign& d, std::size_t columns) {
-  if (d.runs == 0) return std::vector<std::string>(columns, "·");
-  std::vector<std::string> cells{price_of(d.estimates, d.cost_per_year),
-                                 duration(d.unavailability * kYear_s)};
-  for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.part_of || s.unavailability.value != d.unavailability) continue;
-    cells.push_back(interval(s.downtime_per_year_s, duration));
-    break;
-  }
-  for (const JudgedObjective& o : d.objectives) {
-    if (o.mean && has_column(o)) {
-      const double half = 0.5 * (o.mean->high - o.mean->low);
-      cells.push_back(amount_of(o.measure, o.mean->value, half));
-    }
-    if (!o.mean && !o.years_met && has_column(o)) cells.emplace_back("·");
-    if (o.years_met) cells.push_back(fmt::format("{:.0f} %", 100 * o.years_met->value));
-  }
-  cells.push_back(grouped(d.runs));
-  return cells;
-}
-
-/// All designs of a few; of many the front.
-std::string designs_text(const Study& study, const PlanResult& result, const Paint& paint) {
-  std::vector<const PlannedDesign*> front;
-  constexpr std::size_t kFew = 12;  // all of them are shown, each with its reason
-  const bool all = result.designs.size() <= kFew;
-  for (const PlannedDesign& d : result.designs) {
-    if (all || d.on_front || result.chosen == d.number) front.push_back(&d);
-  }
-  std::ranges::stable_sort(front, [](const PlannedDesign* a, const PlannedDesign* b) {
-    return std::pair(!a->problem.empty(), a->cost_per_year) <
-           std::pair(!b->problem.empty(), b->cost_per_year);
-  });
-  std::vector<std::string> heads{"", "design"};
-  for (const Factor& factor : study.factors) heads.push_back(factor.name);
-  const std::size_t left = heads.size();
-  for (const char* head : {"cost a year", "downtime a year", "interval"}) heads.emplace_back(head);
-  const auto seen =
-      std::ranges::find_if(result.designs, [](const PlannedDesign& d) { return d.runs > 0; });
-  if (seen != result.designs.end()) {
-    for (const JudgedObjective& o : seen->objectives) {
-      if (has_column(o) && (o.mean || !o.years_met)) heads.push_back(said_of(o.measure));
-      if (o.years_met) heads.push_back(o.mean ? "years met" : said_of(o.measure) + " met");
-    }
-  }
-  heads.emplace_back("runs");
-  const std::size_t figures = heads.size() - left;
-  heads.emplace_back("");
-  Table table(heads);
-  for (const PlannedDesign* d : front) {
-    std::vector<std::string> cells{result.chosen == d->number ? "▶" : "",
-                                   fmt::format("{}", d->number + 1)};
-    for (const auto& label : labels_of(study, d->number)) cells.push_back(label.value_or("·"));
-    for (std::string& cell : figures_of(*d, figures)) cells.push_back(std::move(cell));
-    cells.push_back(reason_of(*d, result));
-    table.add(cells);
-  }
-  const std::string title =
-      all ? "\n"
-          : "\n" + paint.bold("Pareto front: no other design is both cheaper and more available") +
-                paint.faint(", according to the runs") + "\n";
-  return title + table.text(paint, left);
-}
-
-std::string plan_text(const LoadedStudy& loaded, const PlanResult& result, const Paint& paint,
-                      double seconds) {
-  const Study& study = *loaded.study;
-  return goals_text(loaded, result, paint, seconds) + chosen_text(study, result, paint) +
-         designs_text(study, result, paint);
-}
-
-int plan(const PlanOptions& options) {
-  if (on_ranks()) {
-    throw std::runtime_error("plan runs on the threads of one machine; start it without mpirun");
-  }
+int plan_by(const PlanOptions& options, const PlanRunner& run) {
   std::optional<LoadedStudy> loaded = load_study_or_say(options.study);
-  if (!loaded) return kBadInput;
+  if (!loaded || !loaded->study) return kBadInput;
+  Study& study = *loaded->study;
+  if (!options.seed.empty()) study.campaign.seed = seed_option(options.seed);
   loaded->texts.plain = options.plain;
-  if (!options.seed.empty()) loaded->study->campaign.seed = seed_option(options.seed);
+  loaded->texts.plan_seed = study.campaign.seed;
+  // Files that only designs name come into the texts, for the store and for other ranks.
+  if (!options.store.empty() || on_ranks()) invalid_designs(*loaded);
+  check_report(options, *loaded);
   StatusLine status(options.look);
   CompiledDesigns designs(*loaded);
   PlanLeader leader(designs, [&](const PlanLeader::Progress& p) {
@@ -372,19 +86,99 @@ int plan(const PlanOptions& options) {
         fmt::format("{} of {} designs in question, {} runs", p.open, p.designs, grouped(p.runs)),
         {});
   });
-  run_on_threads(leader, designs, options.threads, interrupted());
+  if (options.store.empty()) {
+    run(leader, *loaded, designs);
+  } else {
+    take_time_to_stop();
+    Store store = store_of_plan(options.store, *loaded);
+    StoredPlan stored(leader, designs, store);
+    run(stored, *loaded, designs);
+  }
   write_what_is_there();
   status.clear();
   const double spent_s = status.spent_s();
   const PlanResult result = leader.result();
-  if (interrupted_exit_code() != 0) {
-    say("Stopped after {} runs: what follows is not decided.\n", grouped(result.runs));
+  Purchase purchase = purchase_of(designs, result);
+  if (options.doubts || !options.report.empty()) defend_and_say(options, *loaded, purchase);
+  if (interrupted_exit_code() != 0) say_that_it_stopped(options, result, leader.over());
+  fmt::print("{}", options.look.json ? plan_json(*loaded, result, purchase)
+                   : options.look.csv
+                       ? plan_csv(*loaded, result)
+                       : plan_text(*loaded, result, purchase, Paint(options.look), spent_s));
+  if (result.sure && !purchase.sure) {
+    say("Further runs contradict this choice, so that it counts as not decided: plan again with a "
+        "higher 'confidence'.\n");
   }
-  fmt::print("{}", options.look.json  ? plan_json(*loaded, result)
-                   : options.look.csv ? plan_csv(*loaded, result)
-                                      : plan_text(*loaded, result, Paint(options.look), spent_s));
+  if (!options.report.empty()) {
+    const Language language = options.language == "ko" ? Language::korean : Language::english;
+    write_output(options.report, purchase_html(purchase, language, options.command));
+    if (!options.look.quiet) say("{}\n", options.report);
+  }
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   return result.chosen ? kDone : kAnswerIsNo;
+}
+
+int plan_on_threads(const PlanOptions& options) {
+  return plan_by(options, [&](Leader& leader, const LoadedStudy&, CompiledDesigns& designs) {
+    run_on_threads(leader, designs, options.threads, interrupted());
+  });
+}
+
+/// A failure while other ranks wait for this one ends all of them.
+void or_end_all(const MpiRanks& ranks, const std::function<void()>& work) {
+  try {
+    work();
+  } catch (const std::exception& error) {
+    say("nines: rank {}: {}\n", ranks.rank(), error.what());
+    std::fflush(stderr);
+    ranks.abort(kCouldNotFinish);
+  }
+}
+
+int follow_plan(const MpiRanks& ranks) {
+  or_end_all(ranks, [&] {
+    const std::string told = ranks.shared({});
+    if (told.empty()) return;  // rank 0 has said why
+    const LoadedStudy loaded = unpacked_study(told);
+    CompiledDesigns designs(loaded);
+    designs.judge_as_plan();
+    ranks.follow(designs, interrupted());
+  });
+  return kDone;
+}
+
+/// The other ranks simulate the plan. Rank 0 alone defends the answer, on its threads.
+int lead_plan(const PlanOptions& options, const MpiRanks& ranks) {
+  bool has_told = false;
+  const auto send_home = [&] {
+    if (!has_told) ranks.shared({});
+  };
+  try {
+    const int code =
+        plan_by(options, [&](Leader& leader, const LoadedStudy& loaded, CompiledDesigns&) {
+          ranks.shared(packed_study(loaded));
+          has_told = true;
+          or_end_all(ranks, [&] { ranks.lead(leader, interrupted()); });
+        });
+    send_home();
+    return code;
+  } catch (...) {
+    send_home();
+    throw;
+  }
+}
+
+int plan(const PlanOptions& options) {
+  if (!on_ranks()) return plan_on_threads(options);
+  if (!knows_ranks()) {
+    throw std::runtime_error(
+        "started as one of several ranks, but this nines was built without MPI");
+  }
+  const MpiRanks ranks;
+  if (ranks.size() == 1) return plan_on_threads(options);
+  if (options.threads != 0) throw UsageError("--threads: every rank is one thread");
+  take_time_to_stop();
+  return ranks.rank() == 0 ? lead_plan(options, ranks) : follow_plan(ranks);
 }
 
 }  // namespace
@@ -396,14 +190,27 @@ void add_plan(Command& program) {
   command.footer(
       "Screening with few runs, then a sequential procedure (Andradóttir and Kim 2010; Kim and\n"
       "Nelson 2001). Exit code 1: no design meets them.\n"
-      "Example:\n  nines plan cheapest-web-shop\n");
+      "Example:\n  nines plan cheapest-web-shop\n"
+      "  nines plan mine.yaml --report mine.html    a page to sign, and what defends it\n"
+      "  nines plan mine.yaml --store mine.db       the same command goes on after a stop\n"
+      "  mpirun -n 4 nines plan mine.yaml\n");
   command.option("study", options->study, "Study: a file, or a name of the library").required();
   command.option("--seed", options->seed, "Seed, in place of the one in the study");
+  command.option("--report", options->report, "Write a report as one HTML file; implies --doubts");
+  command.option("--language", options->language, "Language of the report (en)")
+      .one_of({"en", "ko"})
+      .needs("--report");
+  command.flag("--doubts", options->doubts,
+               "Plan again with each failure rate, repair time and load changed");
+  command.option("--store", options->store, "Keep the runs in this file, and go on from it");
   add_threads(command, options->threads);
   add_plain(command, options->plain);
   add_look(command, options->look, "all designs");
   add_time_limit(command);
-  command.action([options] { return plan(*options); });
+  command.action([options] {
+    options->command = typed_command();
+    return plan(*options);
+  });
 }
 
 }  // namespace nines::cli

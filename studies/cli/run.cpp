@@ -15,6 +15,7 @@
 #include "studies/cli/output.hpp"
 #include "studies/cli/picture.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/cli/purchase/run_page.hpp"
 #include "studies/cli/refusal.hpp"
 #include "studies/cli/report.hpp"
 #include "studies/cli/summary/summary.hpp"
@@ -248,7 +249,10 @@ void write_report(const RunOptions& options, const LoadedStudy& study, const Rep
     parts.figures = drawing->figures();
     parts.picture = picture_svg(report, summary_options(options).language, 0);
   }
-  write_output(options.report, report_html(parts));
+  const std::string first_page =
+      first_page_of_run(study.base->topology, report, summary_options(options).language,
+                        options.no_figures ? Drawings::without : Drawings::with);
+  write_output(options.report, report_html(parts, first_page));
   if (!options.look.quiet) say("{}\n", options.report);
 }
 

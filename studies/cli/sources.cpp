@@ -56,7 +56,7 @@ class Notes {
  public:
   std::string of(const Input& input) {
     if (input.source.empty()) return "none given";
-    if (input.source == "round") return "round number";
+    if (input.source == "round" || input.source == "guess") return "round number";
     add_once(texts_, input.source);
     return fmt::format("{}[{}]", input.is_round() ? "round number " : "",
                        std::ranges::find(texts_, input.source) - texts_.begin() + 1);

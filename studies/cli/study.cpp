@@ -9,13 +9,13 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/bytes.hpp"
 #include "engine/base/json.hpp"
 #include "studies/cli/html.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/cli/ranks.hpp"
 #include "studies/cli/report.hpp"
 #include "studies/cli/studies.hpp"
 #include "studies/cli/study_output.hpp"
@@ -107,41 +107,6 @@ class StudyTeller {
   Clock::time_point last_{};
 };
 
-// ---- What ranks are told ---------------------------------------------------------------------
-
-std::string packed(const LoadedStudy& loaded) {
-  const StudyTexts& t = loaded.texts;
-  ByteWriter out;
-  out.text(version());
-  for (const auto& [key, text] : kStudyTexts) out.text(t.*text);
-  out.count(t.ends_in_doubt ? 1 : 0);
-  out.count(t.plain ? 1 : 0);
-  out.count(t.files.contents.size());
-  for (const auto& [name, content] : t.files.contents) {
-    out.text(name);
-    out.text(*content);
-  }
-  return out.take();
-}
-
-StudyTexts unpacked(const std::string& told) {
-  ByteReader in(told);
-  if (const std::string theirs = in.text(); theirs != version()) {
-    throw std::runtime_error(
-        fmt::format("nines {} is installed here, and {} on rank 0", version(), theirs));
-  }
-  StudyTexts texts;
-  for (const auto& [key, text] : kStudyTexts) texts.*text = in.text();
-  texts.ends_in_doubt = in.count() != 0;
-  texts.plain = in.count() != 0;
-  for (std::size_t files = in.size(); files > 0; --files) {
-    const std::string name = in.text();
-    texts.files.contents[name] = std::make_shared<const std::string>(in.text());
-  }
-  in.end();
-  return texts;
-}
-
 /// A study by its path, or by a name of the library.
 std::string study_path(const std::string& name) {
   if (name == "-" || ::access(name.c_str(), F_OK) == 0 || name.find('/') != std::string::npos ||
@@ -165,6 +130,10 @@ struct Opened {
 /// The study of a store, as it was begun.
 LoadedStudy study_of(const Store& store) {
   LoadedStudy loaded = load_study(store.texts());
+  if (loaded.texts.plan_seed) {
+    throw StoreError(fmt::format("{0}: is the store of a plan\nhint: nines plan {1} --store {0}",
+                                 store.path(), loaded.texts.path));
+  }
   if (!loaded.study) {
     throw StoreError(
         fmt::format("{}: its study no longer loads:\n{}", store.path(), render(loaded)));
@@ -292,10 +261,7 @@ int on_all_ranks(const StudyOptions& options, const std::function<Opened()>& ope
     if (ranks.rank() != 0) {
       const std::string texts = ranks.shared({});
       if (texts.empty()) return kDone;  // rank 0 has told why
-      const LoadedStudy loaded = load_study(unpacked(texts));
-      if (!loaded.study) {
-        throw std::runtime_error("the study does not load here:\n" + render(loaded));
-      }
+      const LoadedStudy loaded = unpacked_study(texts);
       CompiledDesigns designs(loaded);
       ranks.follow(designs, interrupted());
       return kDone;
@@ -307,7 +273,7 @@ int on_all_ranks(const StudyOptions& options, const std::function<Opened()>& ope
       ranks.shared({});
       throw;
     }
-    ranks.shared(opened.store ? packed(opened.loaded) : "");
+    ranks.shared(opened.store ? packed_study(opened.loaded) : "");
     if (!opened.store) return kBadInput;
     CompiledDesigns designs(opened.loaded);
     StudyTeller teller(options);

@@ -54,6 +54,9 @@ void cost_again(const System& system, const Estimates& estimates, CostEstimates&
   costs.downtime = costs.lost_writes = {0.0, 0.0, 0.0};
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     add(costs.downtime, estimates.services[s].downtime_per_year_s, system.costs.downtime_per_s[s]);
+    if (const auto& failed = estimates.services[s].failed_requests_per_year) {
+      add(costs.downtime, *failed, system.costs.failed_request[s]);
+    }
   }
   for (const GroupEstimates& group : estimates.groups) {
     if (!group.losses || !group.losses->counted) continue;

@@ -391,7 +391,10 @@ Store Store::create(const std::string& path, const LoadedStudy& loaded, const Sh
     open->set("input_hash", loaded.base->topology->input_hash);
     open->set("shard", fmt::format("{}/{}", shard.i, shard.of));
     if (!texts.ends_in_doubt) open->set("precise", "past doubt");
-    if (study.campaign.with_copies) open->set("copies", "where outages are rare");
+    if (texts.plan_seed ? !texts.plain : study.campaign.with_copies) {
+      open->set("copies", "where outages are rare");
+    }
+    if (texts.plan_seed) open->set("plan", fmt::format("{}", *texts.plan_seed));
     Statement file = open->prepare("INSERT INTO file VALUES(?, ?)");
     for (const auto& [name, content] : texts.files.contents) file.with(name, Blob{*content}).step();
     Statement design = open->prepare("INSERT INTO design(id, label) VALUES(?, ?)");
@@ -470,6 +473,8 @@ StudyTexts Store::texts() const {
   for (const auto& [key, text] : kStudyTexts) texts.*text = open_->value(key);
   texts.ends_in_doubt = !open_->has("precise");
   texts.plain = !open_->has("copies");
+  if (open_->has("plan"))
+    texts.plan_seed = std::strtoull(open_->value("plan").c_str(), nullptr, 10);
   Statement file = open_->prepare("SELECT name, content FROM file");
   while (file.step()) {
     texts.files.contents[file.text(0)] = std::make_shared<const std::string>(file.text(1));

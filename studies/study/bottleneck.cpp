@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/load.hpp"
 #include "models/mechanisms/profile.hpp"
 
@@ -69,15 +70,27 @@ std::optional<double> capacity_of_active(const Topology& topology, const Topolog
 }
 
 /// To four digits, without an exponent.
-std::string rate(double per_s) {
+std::string rate(double per_s, const std::string& counted) {
   const double unit = std::pow(10.0, std::floor(std::log10(per_s)) - 3.0);
-  return fmt::format("{:.10g}/s", std::round(per_s / unit) * unit);
+  return fmt::format("{:.10g}{}", std::round(per_s / unit) * unit,
+                     counted.empty() ? "/s" : " " + counted);
+}
+
+/// Of the first service that passes the group and has a unit.
+std::string unit_of_load(const Topology& topology, std::size_t group) {
+  for (const TopologyService& service : topology.services) {
+    if (!service.has_workload() || !contains(service.groups(), group)) continue;
+    const Settings& workload = service.settings.record("workload");
+    if (workload.has("unit")) return workload.text("unit");
+  }
+  return {};
 }
 
 }  // namespace
 
 std::string Bottleneck::text() const {
-  return fmt::format("{} against {} in '{}'", rate(load_per_s), rate(capacity_per_s), group);
+  return fmt::format("{} against {} in '{}'", rate(load_per_s, unit), rate(capacity_per_s, unit),
+                     group);
 }
 
 std::optional<Bottleneck> bottleneck_of(const Topology& topology, double horizon_s) {
@@ -87,7 +100,8 @@ std::optional<Bottleneck> bottleneck_of(const Topology& topology, double horizon
     const std::optional<double> capacity = capacity_of(topology, {true, g});
     if (!capacity || !(load_per_s[g] > 0)) continue;
     if (worst && load_per_s[g] * worst->capacity_per_s <= worst->load_per_s * *capacity) continue;
-    worst = Bottleneck{topology.groups[g].name, load_per_s[g], *capacity};
+    worst =
+        Bottleneck{topology.groups[g].name, load_per_s[g], *capacity, unit_of_load(topology, g)};
   }
   return worst;
 }
@@ -105,7 +119,8 @@ std::optional<Shortfall> shortfall_of(const Topology& topology, double horizon_s
   for (std::size_t g = 0; g < load_per_s.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
     const auto consider = [&](double left_per_s, const std::string& without) {
-      const Shortfall found{{group.name, load_per_s[g], left_per_s}, without};
+      const Shortfall found{{group.name, load_per_s[g], left_per_s, unit_of_load(topology, g)},
+                            without};
       const bool too_small =
           left_per_s > 1e-9 * load_per_s[g] && left_per_s < (1.0 - 1e-9) * load_per_s[g];
       if (too_small && (!worst || rank(found) < rank(*worst))) worst = found;

@@ -12,6 +12,7 @@ struct Bottleneck {
   std::string group;
   double load_per_s = 0.0;  ///< at the busiest hour of the last month, without surges
   double capacity_per_s = 0.0;
+  std::string unit = {};  ///< what the load counts; empty: requests
   /// "290/s against 90/s in 'web'"
   std::string text() const;
 };

@@ -23,7 +23,6 @@ std::string why_invalid(const Loaded& loaded) {
 }
 
 PreparedPtr CompiledDesigns::read(std::size_t design) const {
-  const Topology& as_written = *study_.base->topology;
   Loaded loaded = design_document(study(), *study_.base, design);
   const std::string name = fmt::format("design {} ({})", design + 1, study().label(design));
   if (!loaded.topology) {
@@ -32,16 +31,17 @@ PreparedPtr CompiledDesigns::read(std::size_t design) const {
                                 render(loaded.diagnostics, loaded.source)),
                     loaded.never_stands);
   }
-  for (const std::string& missing : missing_services(as_written, *loaded.topology)) {
+  for (const std::string& missing : missing_services(as_written(), *loaded.topology)) {
     const std::string reason = fmt::format("it has no service '{}', as others have", missing);
     throw BadDesign(reason, fmt::format("{}: {}", name, reason));
   }
   return trimmed(loaded.topology, study().trim);
 }
 
-void CompiledDesigns::judge_as_plan(std::uint64_t runs_at_most) {
+void CompiledDesigns::judge_as_plan() {
   const std::lock_guard lock(mutex_);
-  runs_at_most_ = runs_at_most;
+  // Whole blocks: the procedures count them alike.
+  runs_at_most_ = (study().plan.runs_at_most + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
   for_plan_ = true;
   known_.clear();
   for (std::size_t d = 0; d < size(); ++d) {

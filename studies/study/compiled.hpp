@@ -46,11 +46,12 @@ class CompiledDesigns {
   explicit CompiledDesigns(const LoadedStudy& study)
       : study_(study), runs_at_most_(study.study->campaign.runs) {}
   const Study& study() const { return *study_.study; }
+  const Topology& as_written() const { return *study_.base->topology; }
   /// How many runs a design may have: those of the study, unless a plan asks for more.
   std::uint64_t runs_at_most() const { return runs_at_most_; }
   /// From now on all is as a plan judges it: an overloaded service is down, objectives are judged
   /// by the year, and runs are as long as `horizon_of` says. Reads all designs.
-  void judge_as_plan(std::uint64_t runs_at_most);
+  void judge_as_plan();
   /// Of the runs of all designs.
   const PlanHorizon& plan_horizon() const { return horizon_; }
   std::size_t size() const { return study_.study->designs.size(); }

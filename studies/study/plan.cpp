@@ -208,19 +208,19 @@ double PlanLeader::add_design(std::size_t d, std::string& currency) {
   design.result->want(screening_blocks_);
   const System& system = *design.result->compiled().system;
   const CompiledCosts& costs = system.costs;
+  const auto is_price = [](double price) { return price > 0; };
   costs_vary_ = costs_vary_ || !costs.repairs.empty() || !costs.rents.empty() ||
-                costs.lost_write > 0 ||
-                std::ranges::any_of(costs.downtime_per_s, [](double per_s) { return per_s > 0; });
-  design.sure_cost = sure_cost_per_year(system);
+                costs.lost_write > 0 || std::ranges::any_of(costs.downtime_per_s, is_price) ||
+                std::ranges::any_of(costs.failed_request, is_price);
+  design.listed_cost = design.sure_cost = sure_cost_per_year(system);
+  for (const auto& [bought, per_s] : costs.purchases) design.listed_cost += per_s * kYear_s;
   return checks;
 }
 
 PlanLeader::PlanLeader(CompiledDesigns& designs, std::function<void(const Progress&)> progress)
     : designs_(designs), tell_(std::move(progress)), question_(designs.study().plan) {
-  // Whole blocks: the procedures count them alike.
-  question_.runs_at_most =
-      (question_.runs_at_most + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
-  designs_.judge_as_plan(question_.runs_at_most);
+  designs_.judge_as_plan();
+  question_.runs_at_most = designs_.runs_at_most();
   // A run of several years tells as much as several runs.
   screening_blocks_ = static_cast<std::uint32_t>(
       std::max(2.0, std::ceil(kScreeningBlocks / designs_.plan_horizon().parts())));
@@ -229,7 +229,7 @@ PlanLeader::PlanLeader(CompiledDesigns& designs, std::function<void(const Progre
   double least_sure = 0.0;  // of costs that are sure, and not nothing
   for (std::size_t d = 0; d < designs.study().designs.size(); ++d) {
     checks += add_design(d, currency);
-    const double sure = states_.back()->sure_cost;
+    const double sure = states_.back()->listed_cost;
     if (sure > 0 && (least_sure == 0.0 || sure < least_sure)) least_sure = sure;
   }
   if (std::ranges::none_of(states_, [](const auto& d) { return d->works(); })) {

@@ -59,6 +59,7 @@ struct PlanResult {
   std::optional<std::size_t> chosen;   ///< none: no design meets the objectives
   bool sure = false;  ///< with the confidence asked for; else runs gave out, or it was stopped
   std::uint64_t runs = 0;
+  double effort_s = 0.0;        ///< of all runs: see effort.hpp
   PlanHorizon horizon;          ///< of each run
   double cost_tolerance = 0.0;  ///< a year; costs that differ by less are equal
 };

@@ -36,9 +36,8 @@ std::vector<YearlyObjective> yearly_objectives(const Questions& questions) {
   return all;
 }
 
-double runs_that_missed(const DesignResult& design, Objective objective) {
-  const Campaign& campaign = design.compiled().campaign;
-  const FigureSums& figures = design.summary().services.front().figures;
+double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective) {
+  const FigureSums& figures = summary.services.front().figures;
   const auto missed = figures.find(kMissedParts);
   if (missed == figures.end()) return 0.0;
   const auto sums = missed->second.find(static_cast<std::uint32_t>(objective));

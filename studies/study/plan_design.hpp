@@ -18,6 +18,7 @@ struct PlanLeader::Design {
   std::string problem;                   ///< why it does not; empty: it does
   Verdict verdict = Verdict::open;
   double sure_cost = 0.0;               ///< a year, whatever befalls it
+  double listed_cost = 0.0;             ///< that, and the purchase of all members that may come
   double cost = 0.0;                    ///< when it was judged last: see cost_so_far
   std::optional<Estimate> strict_cost;  ///< at the confidence of one comparison
   double down = 0.0;                    ///< of the time, its worst service
@@ -57,6 +58,15 @@ inline constexpr double kMostYearsMeet = 0.5;
 
 /// In how many of the runs of a design an objective was missed. A run of several years counts with
 /// its share of them.
-double runs_that_missed(const DesignResult& design, Objective objective);
+double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective);
+inline double runs_that_missed(const DesignResult& design, Objective objective) {
+  return runs_that_missed(design.compiled().campaign, design.summary(), objective);
+}
+
+/// What runs say of each objective: the bounds in the order of the study, then rto and rpo.
+std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,
+                                               const CompiledDesign& design,
+                                               const RunsSummary& summary,
+                                               const Estimates& estimates);
 
 }  // namespace nines

@@ -23,6 +23,10 @@ bool is_bought(const TopologyComponent& component) {
          component.settings->record("cost").number_or("buy", 0.0) > 0;
 }
 
+bool buys_spares(const TopologyCrew& crew) {
+  return crew.settings.has("cost") && crew.settings.record("cost").number_or("spare", 0.0) > 0;
+}
+
 }  // namespace
 
 void PlanHorizon::consider(const Topology& topology) {
@@ -31,7 +35,7 @@ void PlanHorizon::consider(const Topology& topology) {
   };
   lifetime_s_ = std::max(lifetime_s_, topology.costs.lifetime_s);
   changes_ = changes_ || load_grows(topology) || any_component(ages);
-  buys_ = buys_ || any_component(is_bought);
+  buys_ = buys_ || any_component(is_bought) || std::ranges::any_of(topology.crews, buys_spares);
   once_ = once_ || comes_once(topology) ||
           std::ranges::any_of(topology.faults, [](const TopologyFault& fault) {
             return schedule_of(fault.settings).once();

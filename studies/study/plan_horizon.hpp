@@ -17,6 +17,8 @@ class PlanHorizon {
 
   double length_s() const;
   bool is_lifetime() const { return !stated_s_ && (changes_ || (buys_ && !once_)); }
+  /// Whether the years of a run differ: a load grows, or a component ages.
+  bool changes() const { return changes_; }
   /// Something comes at one stated time, and a run is longer than a year.
   bool has_once() const { return once_ && length_s() > kYear_s; }
   /// Years of a run, or parts that are a little longer than a year; 1 if the run is shorter.

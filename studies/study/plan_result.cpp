@@ -1,6 +1,7 @@
 // What a plan says at any time: of each design its figures, and why it is not the answer.
 #include <algorithm>
 
+#include "studies/other_inputs.hpp"
 #include "studies/seldom.hpp"
 #include "studies/study/bounds.hpp"
 #include "studies/study/plan_design.hpp"
@@ -30,10 +31,8 @@ JudgedObjective worst_of(const Bound& bound, const System& system, const Estimat
   return worst;
 }
 
-Estimate years_that_met(const DesignResult& design, Objective objective) {
-  const auto runs = static_cast<double>(design.summary().runs);
-  return share(runs - runs_that_missed(design, objective), runs,
-               design.compiled().campaign.confidence);
+bool is_of_availability(const Bound& bound) {
+  return bound.measure == "unavailability" || bound.measure == kAvailabilityInServiceHours.key;
 }
 
 /// Of the service that is down most: whether that is overload, and what it takes.
@@ -90,6 +89,26 @@ void find_front(std::vector<PlannedDesign>& designs) {
 
 }  // namespace
 
+std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,
+                                               const CompiledDesign& design,
+                                               const RunsSummary& summary,
+                                               const Estimates& estimates) {
+  const auto years_that_met = [&](Objective objective) {
+    const auto runs = static_cast<double>(summary.runs);
+    return share(runs - runs_that_missed(design.campaign, summary, objective), runs,
+                 design.campaign.confidence);
+  };
+  std::vector<JudgedObjective> all;
+  for (const Bound& bound : question.bounds) {
+    all.push_back(worst_of(bound, *design.system, estimates));
+    if (is_of_availability(bound)) all.back().years_met = years_that_met(Objective::availability);
+  }
+  for (const YearlyObjective& yearly : yearly_objectives(design.campaign.questions)) {
+    all.push_back({yearly.name, yearly.limit, false, {}, years_that_met(yearly.kind)});
+  }
+  return all;
+}
+
 PlannedDesign PlanLeader::planned(const Design& design) const {
   PlannedDesign planned;
   planned.number = design.number;
@@ -111,18 +130,10 @@ PlannedDesign PlanLeader::planned(const Design& design) const {
     planned.unavailability = std::max(planned.unavailability, s.unavailability.value);
   }
   planned.too_small = too_small(compiled, planned.estimates);
-  for (const Bound& bound : question_.bounds) {
-    JudgedObjective judged = worst_of(bound, *compiled.system, planned.estimates);
-    if (bound.measure == "unavailability" || bound.measure == kAvailabilityInServiceHours.key) {
-      judged.years_met = years_that_met(result, Objective::availability);
-      planned.runs_within = 1.0 - static_cast<double>(result.summary().missed_availability) /
-                                      static_cast<double>(planned.runs);
-    }
-    planned.objectives.push_back(std::move(judged));
-  }
-  for (const YearlyObjective& yearly : yearly_objectives(compiled.campaign.questions)) {
-    planned.objectives.push_back(
-        {yearly.name, yearly.limit, false, {}, years_that_met(result, yearly.kind)});
+  planned.objectives = judged_objectives(question_, compiled, result.summary(), planned.estimates);
+  if (std::ranges::any_of(question_.bounds, is_of_availability)) {
+    planned.runs_within = 1.0 - static_cast<double>(result.summary().missed_availability) /
+                                    static_cast<double>(planned.runs);
   }
   return planned;
 }
@@ -132,6 +143,8 @@ PlanResult PlanLeader::result() const {
   for (const auto& design : states_) {
     result.designs.push_back(planned(*design));
     result.runs += result.designs.back().runs;
+    if (result.designs.back().runs == 0) continue;
+    result.effort_s += effort_s(*design->result->compiled().system, design->result->outcome());
   }
   result.chosen = over_ ? chosen_ : best_guess();
   result.sure = over_ && !gave_out_;

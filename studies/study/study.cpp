@@ -211,10 +211,11 @@ class StudyReader {
     return changes;
   }
 
-  std::vector<DocumentPath> paths_of(const std::vector<NamedAt>& names) {
+  std::vector<DocumentPath> paths_of(const std::vector<NamedAt>& names,
+                                     NewName new_name = NewName::refused) {
     std::vector<DocumentPath> paths;
     for (const NamedAt& name : names) {
-      const FoundPaths found = find_paths(loaded_.base->root, name.name);
+      const FoundPaths found = find_paths(loaded_.base->root, name.name, new_name);
       paths.insert(paths.end(), found.paths.begin(), found.paths.end());
       if (found.paths.empty())
         diagnostics_.add(name.place, found.problem.message, found.problem.hint);
@@ -465,7 +466,9 @@ class StudyReader {
         continue;
       }
       for (const MapEntry& change : choice.value.entries) {
-        const std::vector<DocumentPath> paths = paths_of({{change.key.text, change.key.place}});
+        const std::vector<DocumentPath> paths =
+            paths_of({{change.key.text, change.key.place}},
+                     change.value.kind == Node::Kind::map ? NewName::allowed : NewName::refused);
         append(level.changes, changes_of(paths, change.value));
       }
       factor.levels.push_back(std::move(level));
@@ -554,7 +557,7 @@ class StudyReader {
     plan.confidence = p.number_or("confidence", plan.confidence);
     plan.runs_at_most = static_cast<std::uint64_t>(p.number_or("runs_at_most", 1e7));
     if (!p.has("cost_tolerance")) return;
-    plan.cost_tolerance = p.number("cost_tolerance");
+    plan.cost_tolerance = p.number("cost_tolerance") * kYear_s;
     plan.cost_tolerance_text = p.at("cost_tolerance").text;
     if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
     diagnostics_.add(p.at("cost_tolerance").place,

@@ -9,6 +9,7 @@
 
 #include "studies/campaign.hpp"
 #include "studies/study/factor.hpp"
+#include "studies/study/shift.hpp"
 #include "topologies/language/diagnostic.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trimmed.hpp"
@@ -59,6 +60,7 @@ struct Study {
   Campaign campaign;                  ///< of each design
   Trim trim;                          ///< what of each design is simulated
   PlanQuestion plan;
+  std::optional<Shift> shift;  ///< of all designs, where a plan tries a doubt
 
   /// "web servers = 4, mode = synchronous"; "as it is" where nothing is changed.
   std::string label(std::size_t design) const;
@@ -75,6 +77,8 @@ struct StudyTexts {
   NamedFiles files;            ///< that the topology and its designs name
   bool ends_in_doubt = false;  ///< see Campaign; of stores from before it went on
   bool plain = false;  ///< no runs with copies: by --plain, or of stores from before there were any
+  /// The seed of a plan, whose runs are not those of a study. None: the texts are of a study.
+  std::optional<std::uint64_t> plan_seed;
 };
 /// Its texts, by their keys in a store.
 inline constexpr std::array<std::pair<const char*, std::string StudyTexts::*>, 6> kStudyTexts{
@@ -116,6 +120,8 @@ void add_latin_hypercube(Study& study, std::size_t designs);
 
 /// The topology of a design. Its diagnostics are places in the base topology's text.
 Loaded design_document(const Study& study, const Loaded& base, std::size_t design);
+/// The same before parts are taken away and an input is shifted: types and ranges are as written.
+Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design);
 
 /// What is wrong with the designs, each named with the levels that make it; nothing: all are valid.
 /// Files that only designs name are then in the texts, too. `progress` is told how many have been

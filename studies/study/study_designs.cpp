@@ -6,8 +6,50 @@
 #include "engine/base/hash.hpp"
 #include "engine/chance/random.hpp"
 #include "studies/study/study.hpp"
+#include "topologies/document/document.hpp"
+#include "topologies/document/names.hpp"
+#include "topologies/loading/what_if.hpp"
 
 namespace nines {
+namespace {
+
+std::vector<Change> changes_of_design(const Study& study, std::size_t design) {
+  std::vector<Change> changes;
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const auto& level = study.designs[design].levels[f];
+    if (!level) continue;
+    for (const Change& change : study.factors[f].levels[*level].changes) changes.push_back(change);
+  }
+  return changes;
+}
+
+/// `components.lte: none`.
+bool takes_part_away(const Change& change) {
+  const Node& value = change.value;
+  if (value.kind != Node::Kind::scalar || value.quoted || value.text != "none") return false;
+  if (change.path.size() != 2 || change.path.front() == "types") return false;
+  const Parameter* const section = find_parameter(document_record(), change.path.front());
+  return section != nullptr && section->type == Type::table;
+}
+
+/// The parts that changes take away, by their names after all other changes.
+std::vector<std::string> parts_taken_away(const std::vector<Change>& changes) {
+  std::vector<std::string> names;
+  for (const Change& change : changes) {
+    if (!takes_part_away(change)) continue;
+    std::string key = change.path.back();
+    for (const Change& other : changes) {
+      if (!other.renamed.empty() && other.path == change.path) key = other.renamed;
+    }
+    std::string problem;
+    for (const std::string& name : expanded(key, problem)) {
+      names.push_back(change.path.front() + "." + name);
+    }
+  }
+  return names;
+}
+
+}  // namespace
 
 std::string Study::label(std::size_t design) const {
   std::string out;
@@ -60,12 +102,16 @@ void add_latin_hypercube(Study& study, std::size_t designs) {
 }
 
 Loaded design_document(const Study& study, const Loaded& base, std::size_t design) {
-  std::vector<Change> changes;
-  for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].levels[f];
-    if (!level) continue;
-    for (const Change& change : study.factors[f].levels[*level].changes) changes.push_back(change);
-  }
+  Loaded loaded = design_with_all_parts(study, base, design);
+  if (study.shift) loaded = shifted(std::move(loaded), *study.shift);
+  return changed(std::move(loaded),
+                 {.set = {}, .without = parts_taken_away(changes_of_design(study, design))})
+      .loaded;
+}
+
+Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design) {
+  std::vector<Change> changes = changes_of_design(study, design);
+  std::erase_if(changes, takes_part_away);
   if (changes.empty()) {
     Loaded as_written = base;
     // Where that does not work, another design has taken its place: see load_study.

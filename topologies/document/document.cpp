@@ -106,7 +106,10 @@ Record make_service_record() {
        quantity("session_length", Dimension::duration,
                 "Mean length of a session; lengths are exponential. Default: sessions have no "
                 "length and are at all times spread evenly over the members that serve.")
-           .above_zero()}});
+           .above_zero(),
+       parameter("unit", Type::text,
+                 "Name of what the load counts, if not requests: with `machines`, a plan calls "
+                 "640/s 640 machines.")}});
   return {"service",
           "An ordered chain of groups that serves a class of requests from a client.",
           {name_of("from", "client", "Name of the client that sends the requests.", true),
@@ -129,6 +132,9 @@ Record make_service_record() {
                  "Components, groups or domains that must be available to the client, in addition "
                  "to the path."),
            quantity("downtime_cost", Dimension::money_rate, "Cost of downtime of the service."),
+           quantity("request_cost", Dimension::money,
+                    "Cost of each request that is not served: a price of downtime that follows "
+                    "the load. It is added to `downtime_cost`."),
            record_of("objectives", service_objectives("the service"),
                      "Objectives of the service. Each replaces that of the topology.")}};
 }

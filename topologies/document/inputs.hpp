@@ -22,7 +22,11 @@ struct Input {
   std::string text;    ///< "6y (3y..12y)"
   std::string source;  ///< empty: the file names none
 
-  bool is_round() const { return source == "round" || source.starts_with("round:"); }
+  /// Whether the source is this word, or begins with the word and a colon.
+  bool is_called(const std::string& word) const {
+    return source == word || source.starts_with(word + ":");
+  }
+  bool is_round() const { return is_called("round") || is_called("guess"); }
   bool is_published() const { return !source.empty() && !is_round(); }
   /// For people: "server disk mttf".
   std::string name() const;

@@ -66,6 +66,24 @@ void drop(TopologyComponent& component, const std::string& key) {
   component.settings = std::move(changed);
 }
 
+/// `owned` stays with the first components of a range, as many as it says.
+void drop_owned_of_others(std::vector<TopologyComponent>& all) {
+  std::map<std::shared_ptr<const Settings>, std::shared_ptr<const Settings>> not_owned;
+  for (TopologyComponent& component : all) {
+    if (!component.settings->has("cost")) continue;
+    const Settings& cost = component.settings->record("cost");
+    if (!cost.has("owned") || static_cast<double>(component.number_in_range) < cost.number("owned"))
+      continue;
+    std::shared_ptr<const Settings>& shared = not_owned[component.settings];
+    if (!shared) {
+      auto changed = std::make_shared<Settings>(*component.settings);
+      std::get<Settings>(changed->values.at("cost").value).values.erase("owned");
+      shared = std::move(changed);
+    }
+    component.settings = shared;
+  }
+}
+
 }  // namespace
 
 void drop_idle_keys(Topology& topology) {
@@ -85,6 +103,7 @@ void drop_idle_keys(Topology& topology) {
       for (const std::size_t c : idle) drop(all[c], key);
     }
   }
+  drop_owned_of_others(all);
 }
 
 }  // namespace nines

@@ -14,8 +14,9 @@ namespace nines {
 namespace {
 
 bool is_price(const std::string& key) {
-  static const std::set<std::string> prices{"buy",         "run",        "repair",
-                                            "repair_cost", "lost_write", "downtime_cost"};
+  static const std::set<std::string> prices{"buy",          "run",        "repair",
+                                            "repair_cost",  "lost_write", "downtime_cost",
+                                            "request_cost", "spare"};
   return prices.count(key) != 0;
 }
 

@@ -66,6 +66,9 @@ void check_keys_have_an_effect(const Topology& topology, const TopologyComponent
     if (!has_power(topology, component)) diagnostics.no_effect(s, "restart", why);
     if (s.has("cost")) diagnostics.no_effect(s.record("cost"), "repair", why);
   }
+  if (s.has("cost") && !s.record("cost").says("buy")) {
+    diagnostics.no_effect(s.record("cost"), "owned", "there is no 'buy' beside it");
+  }
   if (s.given("maxconn") && !s.says("capacity")) {
     diagnostics.no_effect(s, "maxconn", fmt::format("'{}' has no 'capacity'", component.name),
                           "write capacity: 150/s beside it");
@@ -291,7 +294,7 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
 
 void check_load(const TopologyService& service, Diagnostics& diagnostics) {
   const Settings& s = service.settings;
-  for (const char* key : {"profile", "surges", "growth", "serves_at_least"}) {
+  for (const char* key : {"profile", "surges", "growth", "serves_at_least", "request_cost"}) {
     if (service.has_workload()) continue;
     diagnostics.no_effect(s, key, fmt::format("service '{}' has no workload", service.name),
                           "write workload: {reads: 380/s, writes: 20/s}");
@@ -387,6 +390,10 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
           "'spares' and 'resupply' go together: the parts in stock, and the time until a "
           "used one has been replaced",
           "write spares: 2 and resupply: 30d");
+    }
+    if (s.has("cost") && !s.says("spares")) {
+      diagnostics.no_effect(s.record("cost"), "spare", "the crew has no 'spares'",
+                            "write spares: 2 and resupply: 30d");
     }
     const bool queues = !s.has("discipline") || discipline_of(s) == Discipline::fcfs ||
                         discipline_of(s) == Discipline::priority;

@@ -1,0 +1,214 @@
+// What may still happen to the design that the report is about, and why.
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "engine/base/lists.hpp"
+#include "studies/cli/purchase/sections.hpp"
+#include "studies/cli/summary/teller.hpp"
+#include "studies/purchase/accounts.hpp"
+
+namespace nines::cli::sheet {
+namespace {
+
+std::string how_often(const Phrasing& p, const ServiceEstimates& s) {
+  const Wording& say = p.say;
+  const double a_year = s.outages_per_year.value;
+  if (s.none_seen || !(a_year > 0)) {
+    if (s.downtime_per_year_s.value > 0) return {};
+    const double years =
+        static_cast<double>(p.lead()->planned.runs) * p.purchase.horizon_s / kYear_s;
+    return say("No interruption in {} simulated years.",
+               "시뮬레이션한 {}년 동안 중단이 없었습니다.", to_digits(years, 3));
+  }
+  const std::string count = a_year < 10 ? money(a_year) : to_digits(a_year, 2);
+  const std::string often =
+      a_year < 0.67 ? say("About one interruption in {} years", "약 {}년에 한 번 끊깁니다",
+                          to_digits(1 / a_year, a_year > 0.1 ? 1 : 2))
+      : count == "1" ? say("About one interruption a year", "1년에 한 번쯤 끊깁니다")
+                     : say("About {} interruptions a year", "1년에 {}번쯤 끊깁니다", count);
+  const auto& lengths = s.outage_length_quantiles_s;
+  if (!lengths || !std::isfinite(lengths->p95.high)) return often + ".";
+  return often + say(", nearly all over within {}.", ". 거의 모두 {} 안에 끝납니다.",
+                     p.time(lengths->p95.high));
+}
+
+std::string long_outages(const Phrasing& p, const LongOutages& seen) {
+  const Wording& say = p.say;
+  const std::string limit =
+      seen.limit_s == 3600 ? say("an hour", "한 시간") : p.exact_time(seen.limit_s);
+  std::vector<std::string> parts;
+  if (seen.in_a_year)
+    parts.push_back(say("in {} of 100 years", "100년 중 {}", p.odds(*seen.in_a_year)));
+  if (seen.in_the_lifetime && (p.years() > 1 || parts.empty())) {
+    parts.push_back(say("in {} of 100 periods of {}", "{1}을 100번 겪으면 그중 {0}",
+                        p.odds(*seen.in_the_lifetime), p.lifetime()));
+  }
+  if (parts.empty()) return {};
+  return say("One of more than {} comes {}.", "{} 넘는 중단이 생기는 빈도: {}.", limit,
+             joined(parts, say(", and ", ", ")));
+}
+
+std::string main_causes(const Phrasing& p) {
+  const std::vector<Cause> causes = causes_of_lead(p);
+  if (causes.empty()) return {};
+  const std::string first = safe(causes.front().words);
+  if (causes.front().share.low > 0.5) return p.say("Main cause: {}.", "주된 원인: {}.", first);
+  if (causes.size() == 1) return p.say("Cause seen: {}.", "관측된 원인: {}.", first);
+  return p.say("Largest causes: {}; {}.", "큰 원인: {}; {}.", first, safe(causes[1].words));
+}
+
+/// Where the years differ.
+std::string worst_year_text(const Phrasing& p) {
+  const Wording& say = p.say;
+  const std::vector<PurchaseYear>& years = p.lead()->years;
+  if (!p.purchase.years_differ || years.size() < 2) return {};
+  const PurchaseYear& worst = years[worst_year(p)];
+  const std::string year = p.small(worst_year(p) + 1);
+  double others_s = -worst.down_s.value;
+  for (const PurchaseYear& each : years) others_s += each.down_s.value;
+  std::vector<std::string> sentences;
+  if (worst.down_s.low > 19 * others_s) {
+    sentences.push_back(say("Nearly all of the downtime comes in year {}.",
+                            "중단은 거의 모두 {}년 차에 생깁니다.", year));
+  } else if (worst.down_s.low > others_s) {
+    sentences.push_back(
+        say("Year {} has most of the downtime.", "중단은 대부분 {}년 차에 생깁니다.", year));
+  }
+  sentences.push_back(load_against_capacity(p, *p.lead()));
+  if (worst.odds && p.purchase.allowance_s && worst.odds->above.value >= 0.005) {
+    sentences.push_back(say("In {} of 100 cases year {} is down longer than a year allows.",
+                            "{1}년 차에 연간 허용치를 넘는 경우는 100번 중 {0}입니다.",
+                            p.odds(worst.odds->above), year));
+  }
+  std::erase(sentences, "");
+  return joined(sentences, " ");
+}
+
+/// The first month of the year after the runs in which the load is too large.
+std::string month_of_overload(const Phrasing& p) {
+  const double month_s = kYear_s / 12;
+  const auto last = static_cast<int>(std::ceil(p.purchase.horizon_s / month_s - 1e-9));
+  for (int month = last; month <= last + 12; ++month) {
+    const auto then = bottleneck_of(*p.lead()->compiled->topology, (month - 0.5) * month_s);
+    if (!then || then->load_per_s <= then->capacity_per_s) continue;
+    if (month == last) break;
+    return p.say("From month {} on, the load is more than this design carries.",
+                 "{}개월째부터는 부하가 이 안의 용량을 넘습니다.", month);
+  }
+  return {};
+}
+
+/// Single failures of the members of a large group are one cause.
+void join_members(const Phrasing& p, const Topology& topology, std::vector<Cause>& causes) {
+  for (const TopologyGroup& group : topology.groups) {
+    std::set<std::string> of_members;
+    for (const std::size_t c : group.components()) {
+      of_members.insert(words_of_set(topology, p.say, {topology.components[c].name}));
+    }
+    const auto is_member = [&](const Cause& cause) { return of_members.contains(cause.words); };
+    if (std::ranges::count_if(causes, is_member) < 3) continue;
+    Cause all{p.say("failure of any one of the {} in {}", "{1} 구성원 {0}개 중 하나의 고장",
+                    of_members.size(), group.whole_name()),
+              {0.0, 0.0, 0.0}};
+    for (const Cause& cause : causes) {
+      if (is_member(cause)) add_share(all.share, cause.share);
+    }
+    std::erase_if(causes, is_member);
+    causes.push_back(std::move(all));
+  }
+  std::ranges::stable_sort(causes, std::greater<>(), [](const Cause& c) { return c.share.value; });
+}
+
+std::string data_losses(const Phrasing& p) {
+  double a_year = 0.0;
+  for (const GroupEstimates& group : p.lead()->planned.estimates.groups) {
+    if (group.losses) a_year += group.losses->data_losses_per_year.value;
+  }
+  if (!(a_year > 0)) return {};
+  return p.say("All copies of some data are lost about once in {} years.",
+               "약 {}년에 한 번 데이터의 모든 사본이 유실됩니다.", to_digits(1 / a_year, 2));
+}
+
+}  // namespace
+
+std::vector<Cause> causes_of_lead(const Phrasing& p) {
+  const Candidate& lead = *p.lead();
+  const Outcome no_outcome;  // causes are made from the estimates alone
+  const Report report{*lead.compiled->topology, lead.compiled->campaign, no_outcome,
+                      lead.planned.estimates};
+  const SummaryOptions options{p.language};
+  std::vector<Cause> causes =
+      causes_by_share(teller_of(report, options), service_of(p.purchase, lead.planned.estimates));
+  join_members(p, report.topology, causes);
+  return causes;
+}
+
+std::string load_against_capacity(const Phrasing& p, const Candidate& design) {
+  const auto first = bottleneck_of(*design.compiled->topology, 0.0);
+  const auto last = bottleneck_of(*design.compiled->topology, p.purchase.horizon_s);
+  if (!first || !last || first->group != last->group) return {};
+  const auto load = [&](double per_s) {
+    return tied(to_digits(per_s, per_s < 100 ? 3 : 4) +
+                (last->unit.empty() ? "/s" : " " + safe(last->unit)));
+  };
+  if (last->load_per_s == first->load_per_s) {
+    if (last->load_per_s < last->capacity_per_s) return {};
+    return p.say("The load is {}; the design carries {}.", "부하는 {}, 용량은 {}입니다.",
+                 load(last->load_per_s), load(last->capacity_per_s));
+  }
+  return p.say("The load grows from {} to {}; the design carries {}.",
+               "부하는 {}에서 {}까지 늘고, 용량은 {}입니다.", load(first->load_per_s),
+               load(last->load_per_s), load(last->capacity_per_s));
+}
+
+Section what_takes_it_down(const Phrasing& p) {
+  Section section{p.say("What takes it down", "중단 원인")};
+  const std::vector<Cause> causes = causes_of_lead(p);
+  const Estimate& down_s = p.lead()->down_s;
+  for (const Cause& cause : first_of(causes, 4)) {
+    if (cause.share.value < 0.1 && !section.paragraphs.empty()) break;
+    const Estimate part_s{cause.share.value * down_s.value, cause.share.low * down_s.low,
+                          cause.share.high * down_s.high};
+    section.paragraphs.push_back(tag("b", capital(safe(cause.words))) +
+                                 p.say(": {} a year.", ": 연간 {}.", p.time(part_s)));
+  }
+  std::vector<std::string> alone;
+  for (const std::string& name :
+       single_points_of(service_of(p.purchase, p.lead()->planned.estimates))) {
+    alone.push_back(safe(without_domain(name)));
+  }
+  if (!alone.empty()) {
+    section.paragraphs.push_back(
+        p.say("Nothing stands in for {}.", "대신할 것이 없는 부분: {}.", p.say.names(alone)));
+  }
+  return section;
+}
+
+Section what_remains(const Phrasing& p) {
+  const ServiceEstimates& s = service_of(p.purchase, p.lead()->planned.estimates);
+  std::vector<std::string> sentences{how_often(p, s)};
+  if (p.purchase.long_outages && !s.none_seen && !sentences.front().empty()) {
+    sentences.push_back(long_outages(p, *p.purchase.long_outages));
+  }
+  if (p.is_decided() && !p.is_single()) sentences.push_back(main_causes(p));
+  sentences.push_back(data_losses(p));
+  if (sheds_load(s) && s.degraded_per_year_s) {
+    sentences.push_back(
+        p.say("It also turns some requests away for {} a year, which does not count as downtime.",
+              "그 밖에 연간 {} 동안 일부 요청을 거절하지만, 중단으로 세지 않았습니다.",
+              p.time(*s.degraded_per_year_s)));
+  }
+  if (is_too_narrow(s)) {
+    sentences.push_back(p.say("Rare, long outages may be missing from these figures.",
+                              "드물고 긴 중단은 이 수치에서 빠졌을 수 있습니다."));
+  }
+  std::erase(sentences, "");
+  Section section{p.is_decided() && !p.is_single() ? p.say("What remains", "남는 위험")
+                                                   : p.say("What to expect", "예상되는 일"),
+                  {worst_year_text(p), joined(sentences, " "), month_of_overload(p)}};
+  std::erase(section.paragraphs, "");
+  return section;
+}
+
+}  // namespace nines::cli::sheet

@@ -1,0 +1,368 @@
+// Purchases beside arithmetic by hand, and what their reports say.
+#include <cmath>
+#include <regex>
+
+#include <gtest/gtest.h>
+
+#include "studies/cli/purchase/purchase_html.hpp"
+#include "studies/study/plan_store.hpp"
+#include "studies/study/runner.hpp"
+#include "tests/program.hpp"
+#include "topologies/document/write.hpp"
+
+namespace nines::purchase_test {
+namespace {
+
+using cli::Language;
+
+LoadedStudy study_of(const std::string& study, const std::string& base) {
+  StudyTexts texts;
+  texts.path = "test.yaml";
+  texts.text = "nines-study: 1\ntopology: base.yaml\n" + study;
+  texts.topology_path = "base.yaml";
+  texts.topology_text = "nines: 1\n" + base;
+  LoadedStudy loaded = load_study(std::move(texts));
+  if (!loaded.study) throw std::invalid_argument(render(loaded));
+  return loaded;
+}
+
+Purchase bought(const std::string& study, const std::string& base, unsigned threads = 1) {
+  return plan_purchase(study_of(study, base), {.threads = threads});
+}
+
+/// The words of a report, without marks and with plain blanks.
+std::string words_of(const Purchase& purchase, Language language = Language::english) {
+  std::string text;
+  bool in_mark = false;
+  for (const char c : cli::purchase_html(purchase, language, "")) {
+    if (c == '<') in_mark = true;
+    if (!in_mark) text += c;
+    if (c == '>') in_mark = false;
+  }
+  return std::regex_replace(text, std::regex("\u00a0"), " ");
+}
+
+testing::AssertionResult says(const std::string& text, const std::string& words) {
+  if (text.find(words) != std::string::npos) return testing::AssertionSuccess();
+  return testing::AssertionFailure() << "no \"" << words << "\" in:\n"
+                                     << text.substr(text.rfind('}') + 1);
+}
+
+/// Within five standard errors, of which the interval is two on each side.
+void expect_about(const Estimate& e, double exact) {
+  const double error = (e.high - e.low) / 4;
+  EXPECT_NEAR(e.value, exact, 5 * error);
+  EXPECT_LT(error, 0.02 * exact);
+}
+
+const std::string kFewRuns = "plan: {runs_at_most: 6400}\n";
+
+/// Each feed is down 4 h twice a year.
+std::string rack(const std::string& price_of_hour, const std::string& more = "") {
+  return R"(title: One rack
+domains:
+  feed-a: {failures: {cut: {mttf: 0.5y, mttr: 4h, source: {mttf: "own: tickets", mttr: guess}}}, cost: {run: 1000 EUR/y}}
+  feed-b: {failures: {cut: {mttf: 0.5y, mttr: 4h}}, cost: {buy: 2000 EUR, run: 1000 EUR/y}}
+  rack: {needs_any: [feed-a, feed-b]}
+components:
+  users: {kind: client}
+  web: {kind: node, domain: rack}
+groups: {site: {policy: active_active, members: web}}
+services: {shop: {from: users, through: site)" +
+         (price_of_hour.empty() ? "" : ", downtime_cost: " + price_of_hour + " EUR/h") +
+         "}}\ncosts: {lifetime: 2y}\n" +
+         (more.empty() ? "objectives: {availability: 99.8 %}\n" : more);
+}
+const std::string kFeeds =
+    "factors: {second feed: {choices: {none: {domains.feed-b: none}, new: {}}}}\n";
+const double kOneFeed_h = 8760 * 4 / (4380.0 + 4);
+const double kTwoFeeds_h = kOneFeed_h * kOneFeed_h / 8760;
+
+TEST(Purchase, OfASecondFeedPaysFromThePriceThatArithmeticGives) {
+  const Purchase purchase = bought(kFeeds + kFewRuns, rack("400"));
+  ASSERT_EQ(purchase.chosen, 1U);
+  EXPECT_EQ(purchase.runner_up, 0U);
+  EXPECT_EQ(purchase.wins_below, 0U);
+  const Candidate& one = purchase.designs[0];
+  const Candidate& two = purchase.designs[1];
+  EXPECT_NEAR(one.costs.paid(), 2000, 1e-6);
+  EXPECT_NEAR(two.costs.now, 2000, 1e-6);
+  EXPECT_NEAR(two.costs.run, 4000, 1e-6);
+  expect_about(one.costs.downtime, 2 * 400 * kOneFeed_h);
+  expect_about(one.break_even.value_or(Estimate{}), 2000 / (kOneFeed_h - kTwoFeeds_h));
+  ASSERT_EQ(two.years.size(), 2U);
+  EXPECT_NEAR(two.years[0].paid, 4000, 1e-6);
+  EXPECT_NEAR(two.years[1].paid, 2000, 1e-6);
+  // A calm year has no cut, or cuts of less than 5 min in all: each is so short once in 48 times.
+  const YearOdds odds = one.years.at(0).odds.value_or(YearOdds{});
+  EXPECT_NEAR(odds.calm.value, std::exp(-2.0) * (1 + 2.0 / 48), 0.016);
+  EXPECT_NEAR(odds.calm.value + odds.within.value + odds.above.value, 1.0, 1e-12);
+
+  // With half as many cuts of the first feed the break-even is 500, above the price.
+  const Assumption& cuts = purchase.assumptions.at(0);
+  ASSERT_NE(purchase.first_change(cuts), nullptr);
+  EXPECT_EQ(purchase.first_change(cuts)->text, "1y");
+  EXPECT_EQ(purchase.first_change(cuts)->chosen, 0U);
+
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(says(text, "Buy second feed: new"));
+  EXPECT_TRUE(says(text, "No second feed: 4,000 EUR less to pay in two years, but 6,"));
+  EXPECT_TRUE(says(text, "time between failures, 0.5y. At 1y the choice is no second feed."));
+  EXPECT_TRUE(says(
+      text,
+      "4 figures for failures and repairs: 1 from own records, 1 guessed, 2 without a source."));
+  EXPECT_TRUE(says(text, "Approved as recommended"));
+  EXPECT_TRUE(says(words_of(purchase, Language::korean), "2년 동안 4,000유로 덜 내지만"));
+}
+
+TEST(Purchase, IsTheSameOnAnyNumberOfThreads) {
+  const std::string study = kFeeds + "plan: {runs_at_most: 1280}\n";
+  EXPECT_EQ(words_of(bought(study, rack("900"), 1)), words_of(bought(study, rack("900"), 3)));
+}
+
+TEST(Purchase, SaysWhatMoreMoneyBuysWhereDowntimeHasNoPrice) {
+  const std::string text = words_of(bought(kFeeds + kFewRuns, rack("")));
+  EXPECT_TRUE(says(text, "Buy nothing"));
+  EXPECT_TRUE(says(text, "downtime has no price here"));
+  EXPECT_TRUE(says(text, "That pays if an hour down costs more than 2"));
+}
+
+TEST(Purchase, CountsCostsWithinTheToleranceOfAYearAsEqual) {
+  const Purchase purchase =
+      bought(kFeeds + "plan: {runs_at_most: 6400, cost_tolerance: 300 EUR/y}\n", rack("270"));
+  EXPECT_NEAR(purchase.cost_tolerance, 300, 1e-9);
+  EXPECT_TRUE(says(words_of(purchase), "It costs about as much as"));
+}
+
+TEST(Purchase, IsNotToBeSignedWithoutAnAnswer) {
+  const std::string none =
+      words_of(bought(kFeeds + kFewRuns + "objectives: {outages_per_year: 0.0001}\n", rack("400")));
+  EXPECT_TRUE(says(none, "None of the 2 designs is enough"));
+  EXPECT_TRUE(says(none, "misses the objective for interruptions a year"));
+  EXPECT_FALSE(says(none, "Signature"));
+
+  const std::string level = words_of(
+      bought(kFeeds + "plan: {runs_at_most: 1280, cost_tolerance: 1 EUR/y}\n", rack("250.5")));
+  EXPECT_TRUE(says(level, "Not decided yet"));
+  EXPECT_TRUE(says(level, "Two of the 2 designs are still in question."));
+  EXPECT_FALSE(says(level, "Signature"));
+
+  const std::atomic<bool> at_once = true;
+  const Purchase stopped = plan_purchase(study_of(kFeeds, rack("400")), {1, &at_once});
+  EXPECT_TRUE(says(words_of(stopped), "Not decided yet"));
+}
+
+TEST(Purchase, OfOneDesignSaysWhetherItMeetsItsObjective) {
+  const std::string study = "plan: {runs_at_most: 1280}\n";
+  const std::string text = words_of(bought(study, rack("400")));
+  EXPECT_TRUE(says(text, "Meets 99.8 %: down "));
+  EXPECT_TRUE(says(text, "Accepted as it is"));
+  EXPECT_TRUE(
+      says(words_of(bought(study, rack("400", "objectives: {availability: 99.999999 %}\n"))),
+           "Misses 99.999999 %: down "));
+}
+
+TEST(Purchase, EscapesWhatUsersWrite) {
+  const Purchase purchase = bought(
+      "title: <script>a</script>\nfactors: {<script>: {choices: {<script> b: {domains.feed-b: "
+      "none}, <script> c: {}}}}\nplan: {runs_at_most: 1280}\n",
+      "source: <script>\n" + rack("900"));
+  const std::string html = cli::purchase_html(purchase, Language::english, "<script>");
+  EXPECT_FALSE(says(html, "<script"));
+  EXPECT_FALSE(says(html, "http"));
+  EXPECT_TRUE(says(html, "&lt;script&gt; c"));
+}
+
+std::string cluster(const std::string& cost, const std::string& failures,
+                    const std::string& group) {
+  return "components:\n  staff: {kind: client}\n  host-[1..9]: {kind: node, capacity: 10/s, " +
+         failures + "cost: {buy: 1000 USD" + cost +
+         "}}\ngroups: {hosts: {policy: active_active, members: host-*" + group +
+         "}}\nservices: {guests: {from: staff, through: hosts, workload: {reads: 33/s, unit: "
+         "guests}, growth: 2 %, serves_at_least: 100 %}}\nobjectives: {availability: 99.5 %}\n"
+         "costs: {lifetime: 3y}\n";
+}
+
+TEST(Purchase, ForAGrowingLoadFollowsTheBinomialSumYearByYear) {
+  const Purchase purchase =
+      bought("factors: {hosts: {count: \"host-[1..9]\", values: [6, 7, 8]}}\n" + kFewRuns,
+             cluster(", owned: 4", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""));
+  ASSERT_EQ(purchase.chosen, 1U);
+  const Candidate& seven = purchase.designs[1];
+  EXPECT_NEAR(seven.costs.now, 3000, 1e-6);
+  ASSERT_EQ(seven.years.size(), 3U);
+  const double down = 12 / (8760.0 + 12);
+  double third_s = 0.0;
+  for (int month = 24; month < 36; ++month) {
+    const bool needs_all = 33 * std::pow(1.02, month) > 60;
+    const double too_few =
+        1 - std::pow(1 - down, 7) - (needs_all ? 0 : 7 * down * std::pow(1 - down, 6));
+    third_s += too_few * kYear_s / 12;
+  }
+  expect_about(seven.years[2].down_s, third_s);
+  EXPECT_LT(seven.years[0].down_s.value, 60);
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(says(text, "Buy 7 hosts"));
+  EXPECT_TRUE(
+      says(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
+  EXPECT_TRUE(says(text, "From month 39 on"));
+  EXPECT_TRUE(says(text, "failure of any one of the 7 in hosts"));
+  EXPECT_TRUE(says(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
+}
+
+TEST(Purchase, PaysForMembersWhenTheyFirstCome) {
+  // At 80 % each: 33/s takes five hosts, and 41/s, 52/s and 66/s at the ends of the years six,
+  // seven and nine.
+  const Purchase purchase =
+      bought("plan: {runs_at_most: 1280}\n",
+             cluster("", "", ", scaling: {least: 5, target: 80 %, start: 1d, up_tolerance: 0 %}"));
+  const Candidate& only = purchase.designs.at(0);
+  EXPECT_NEAR(only.costs.now, 5000, 1e-6);
+  EXPECT_NEAR(only.costs.buy, 9000, 1e-6);
+  EXPECT_NEAR(only.costs.run, 0, 1e-6);
+  ASSERT_EQ(only.years.size(), 3U);
+  EXPECT_NEAR(only.years[0].paid, 6000, 1e-6);
+  EXPECT_NEAR(only.years[1].paid, 1000, 1e-6);
+  EXPECT_NEAR(only.years[2].paid, 2000, 1e-6);
+}
+
+TEST(Purchase, KeepsWhatIsOwnedWhenItIsWrittenOut) {
+  const Loaded loaded = load_topology("a.yaml", "nines: 1\n" + cluster(", owned: 4", "", ""), {});
+  ASSERT_TRUE(loaded.topology);
+  const Loaded again = load_topology("b.yaml", write_yaml(*loaded.topology), {});
+  ASSERT_TRUE(again.topology) << render(again.diagnostics, again.source);
+  EXPECT_EQ(again.topology->input_hash, loaded.topology->input_hash);
+  EXPECT_NEAR(again.topology->system().costs.capital_per_s * 3 * kYear_s, 5000, 1e-6);
+}
+
+TEST(Purchase, PricesContractsSparesAndFailedRequests) {
+  const Purchase purchase = bought(R"(factors:
+  support:
+    choices:
+      next day: {}
+      four hours: {crews.vendor.response: 4h, crews.vendor.cost: {run: 9000 EUR/y}}
+      own spares: {crews.vendor: {spares: 3, resupply: 1d, cost: {spare: 700 EUR}}}
+)" + kFewRuns,
+                                   R"(components:
+  users: {kind: client}
+  db: {kind: node, failures: {board: {mttf: 1y, time_to_repair: 1h, repair: {crew: vendor}}}}
+groups: {store: {policy: active_active, members: db}}
+crews: {vendor: {response: 24h, cost: {run: 500 EUR/y}}}
+services: {shop: {from: users, through: store, workload: {reads: 2/s}, request_cost: 0.01 EUR, downtime_cost: 28 EUR/h}}
+objectives: {availability: 99 %}
+costs: {lifetime: 4y}
+)");
+  ASSERT_EQ(purchase.chosen, 2U);
+  EXPECT_NEAR(purchase.designs[2].costs.now, 2100, 1e-6);
+  EXPECT_NEAR(purchase.designs[1].costs.run, 36000, 1e-6);
+  const LifetimeCosts& next_day = purchase.designs[0].costs;
+  const double hours = 4 * 8760 * 25 / (8760.0 + 25);
+  expect_about(next_day.downtime, 28 * hours);
+  expect_about(next_day.failed_requests, 72 * hours);
+  expect_about(next_day.all, 2000 + 100 * hours);
+  EXPECT_TRUE(says(words_of(purchase), "lost by downtime and failed requests"));
+}
+
+TEST(Purchase, MayAddAPartThatTheTopologyLacks) {
+  const Purchase purchase = bought(
+      "factors: {servers: {choices: {one: {}, two: {components.more: {kind: node, cost: {buy: 100 "
+      "EUR}}, groups.site.members: [web, more]}}}}\nplan: {runs_at_most: 1280}\n",
+      rack("1"));
+  EXPECT_NEAR(purchase.designs[1].costs.now - purchase.designs[0].costs.now, 100, 1e-6);
+}
+
+/// Passes on what a plan asks for, and is over after so many blocks.
+class Impatient final : public Leader {
+ public:
+  Impatient(Leader& plan, std::size_t most) : plan_(plan), most_(most) {}
+  std::optional<Assignment> assign(std::uint32_t) override { return plan_.assign(1); }
+  void take(std::vector<StoredBlock> blocks) override {
+    simulated += blocks.size();
+    plan_.take(std::move(blocks));
+  }
+  bool over() const override { return simulated >= most_ || plan_.over(); }
+  std::size_t simulated = 0;
+
+ private:
+  Leader& plan_;
+  std::size_t most_;
+};
+
+TEST(StoredPlan, GoesOnWhereItStoppedAndSimulatesNothingTwice) {
+  const test::Folder folder;
+  LoadedStudy loaded = study_of(kFeeds, rack("300"));
+  loaded.texts.plan_seed = 1;
+  const auto go = [&](const std::string& path, std::size_t most) {
+    const std::atomic<bool> never = false;
+    CompiledDesigns designs(loaded);
+    PlanLeader plan(designs, {});
+    Store store = store_of_plan(folder / path, loaded);
+    StoredPlan stored(plan, designs, store);
+    Impatient impatient(stored, most);
+    run_on_threads(impatient, designs, 1, never);
+    return std::pair(impatient.simulated, plan.result());
+  };
+  const auto [all, whole] = go("whole.db", 100'000);
+  EXPECT_FALSE(go("parts.db", 13).second.sure);
+  const auto [rest, in_parts] = go("parts.db", 100'000);
+  EXPECT_EQ(13 + rest, all);
+  EXPECT_TRUE(in_parts.sure);
+  EXPECT_EQ(in_parts.designs[0].cost_per_year, whole.designs[0].cost_per_year);
+  EXPECT_EQ(go("parts.db", 100'000).first, 0U);
+  loaded.texts.plan_seed = 2;
+  EXPECT_THROW(go("parts.db", 1), StoreError);
+}
+
+class PlanCommand : public testing::Test {
+ protected:
+  void SetUp() override {
+    std::ofstream(folder / "base.yaml") << "nines: 1\n" << rack("900");
+    std::ofstream(study) << "nines-study: 1\ntopology: base.yaml\nplan: {runs_at_most: 1280}\n"
+                         << kFeeds;
+  }
+  test::Folder folder;
+  std::string study = folder / "feeds.yaml";
+};
+
+TEST_F(PlanCommand, WritesAReportButNotOverItsInputs) {
+  const test::Result said =
+      test::nines("plan " + study + " --language ko --report " + folder / "a.html");
+  EXPECT_EQ(said.code, 0) << said.err;
+  EXPECT_TRUE(says(said.out, "to pay by year   4,000 in the first, then 2,000"));
+  EXPECT_TRUE(says(said.out, "How sure is the choice? 4 of 4 inputs tried"));
+  EXPECT_TRUE(says(test::content(folder / "a.html"), "권고대로 승인"));
+  EXPECT_EQ(test::nines("plan " + study + " --report " + folder / "base.yaml").code, 2);
+}
+
+TEST_F(PlanCommand, KeepsItsStoreApartFromThoseOfStudies) {
+  const std::string store = " --store " + folder / "a.db";
+  const std::string first = test::nines("plan " + study + " --json" + store).out;
+  EXPECT_EQ(test::nines("plan " + study + " --json" + store).out, first);
+  EXPECT_EQ(test::nines("plan " + study + " --json").out, first);
+  EXPECT_TRUE(says(test::nines("study resume " + folder / "a.db").err, "is the store of a plan"));
+  EXPECT_TRUE(says(test::nines("study run " + study + store).err, "is the store of a plan"));
+}
+
+TEST_F(PlanCommand, GivesTheSameOnRanks) {
+  if (!knows_ranks() || std::system("command -v mpirun >/dev/null") != 0)
+    GTEST_SKIP() << "there is no MPI";
+  const std::string arguments = " plan " + study + " --seed 7 --json";
+  const std::string on_ranks =
+      "mpirun --allow-run-as-root --oversubscribe -n 3 " + test::nines_program();
+  ASSERT_EQ(std::system((on_ranks + arguments + " >" + folder / "out").c_str()), 0);
+  EXPECT_EQ(test::content(folder / "out"), test::nines(arguments).out);
+}
+
+TEST_F(PlanCommand, OfARunBeginsWithAPageToAccept) {
+  const std::string command =
+      "run " + folder / "base.yaml" + " --runs 640 --no-figures --report " + folder / "a.html";
+  ASSERT_EQ(test::nines(command + " --without feed-b").code, 0);
+  const std::string html = test::content(folder / "a.html");
+  EXPECT_TRUE(says(html, "<h1>Meets 99.8\u00a0%: down "));
+  EXPECT_TRUE(says(html, "Nothing stands in for feed-a."));
+  EXPECT_TRUE(says(html, "of 100 years are worse than that."));
+  EXPECT_FALSE(says(html, "<svg"));
+}
+
+}  // namespace
+}  // namespace nines::purchase_test
