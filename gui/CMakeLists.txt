@@ -25,8 +25,8 @@ set_target_properties(nines_drawing PROPERTIES AUTOMOC OFF AUTORCC OFF)
 
 # Headers are listed for the sake of moc.
 file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
-  diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp look/*.?pp playback/*.?pp results/*.?pp
-  start/*.?pp work/*.?pp)
+  diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp look/*.?pp plan/*.?pp playback/*.?pp
+  results/*.?pp start/*.?pp work/*.?pp)
 list(FILTER sources EXCLUDE REGEX "/look/(phrases|theme|words)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_cli nines_drawing PRIVATE nines_quick)

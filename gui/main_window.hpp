@@ -26,6 +26,7 @@
 #include "gui/lessons/lesson_flow.hpp"
 #include "gui/lessons/lessons_page.hpp"
 #include "gui/look/texts.hpp"
+#include "gui/plan/plan_page.hpp"
 #include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
 #include "gui/results/room_view.hpp"
@@ -64,7 +65,7 @@ class MainWindow final : public QMainWindow {
   void present(bool on);
   bool presenting() const { return presenting_; }
 
-  enum class Page : unsigned char { design, results, compare, lessons };
+  enum class Page : unsigned char { design, results, compare, plan, lessons };
   void show_page(Page page);
   enum class Tray : unsigned char { problems, outline, playback, structure };
   void show_tray(Tray tray);
@@ -85,6 +86,7 @@ class MainWindow final : public QMainWindow {
   PropertySheet& sheet() { return *sheet_; }
   ResultsPage& results() { return *results_; }
   ComparePage& compare_page() { return *compare_; }
+  PlanPage& plan_page() { return *plan_; }
   PlaybackPanel& playback() { return *playback_; }
   StructurePanel& structure() { return *structure_; }
   LessonsPage& lessons_page() { return *lessons_; }
@@ -140,6 +142,7 @@ class MainWindow final : public QMainWindow {
   void note_recent(const QString& path);
   void refresh_theme();
   bool may_lose_changes();
+  void show_copy(const QString& yaml, const QString& name);
   void rename(const QString& name);
   void rename_to(const QString& name, const QString& by);
   void thing_selected(const QStringList& names);
@@ -167,6 +170,7 @@ class MainWindow final : public QMainWindow {
   PropertySheet* sheet_ = nullptr;
   ResultsPage* results_ = nullptr;
   ComparePage* compare_ = nullptr;
+  PlanPage* plan_ = nullptr;
   PlaybackPanel* playback_ = nullptr;
   StructurePanel* structure_ = nullptr;
   LessonsPage* lessons_ = nullptr;

@@ -271,6 +271,9 @@ void MainWindow::make_actions() {
       "page-compare", "", K("F7"), [] { return tr("&Compare"); },
       [this] { show_page(Page::compare); });
   add(
+      "page-plan", "", K("Shift+F7"), [] { return tr("Pl&an"); },
+      [this] { show_page(Page::plan); });
+  add(
       "page-lessons", "", K("F8"), [] { return tr("&Lessons"); },
       [this] { show_page(Page::lessons); });
   add(
@@ -379,11 +382,12 @@ void MainWindow::make_menus() {
   menu(draw, [] { return tr("A&lign"); },
        {"align-left", "align-right", "align-top", "align-bottom", "row", "column"});
   for (const char* name : {"layout", "free"}) draw->addAction(actions_.at(name));
-  QMenu* view = menu(
-      nullptr, [] { return tr("&View"); },
-      {"zoom-in", "zoom-out", "fit", nullptr, "page-design", "page-results", "page-compare",
-       "page-lessons", nullptr, "tray-problems", "tray-outline", "tray-playback", "tray-structure",
-       "side-brief", "side-properties", "side-text", nullptr, "present", "dark"});
+  QMenu* view =
+      menu(nullptr, [] { return tr("&View"); },
+           {"zoom-in",         "zoom-out",     "fit",           nullptr,          "page-design",
+            "page-results",    "page-compare", "page-plan",     "page-lessons",   nullptr,
+            "tray-problems",   "tray-outline", "tray-playback", "tray-structure", "side-brief",
+            "side-properties", "side-text",    nullptr,         "present",        "dark"});
   menu(view, [] { return tr("Text si&ze"); },
        {"text-size-100", "text-size-125", "text-size-150", "text-size-175", "text-size-200"});
   menu(view, [] { return tr("Lan&guage"); }, {"english", "korean"});

@@ -111,12 +111,16 @@ bool MainWindow::open_copy(const QString& path) {
     say(path + ": " + file.errorString());
     return false;
   }
+  show_copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
+  return true;
+}
+
+void MainWindow::show_copy(const QString& yaml, const QString& name) {
   playback_->end();
   structure_->clear();
-  document_.copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
+  document_.copy(yaml, name);
   view_->fit();
   show_page(Page::design);
-  return true;
 }
 
 bool MainWindow::save() {

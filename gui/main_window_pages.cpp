@@ -47,6 +47,7 @@ QWidget* MainWindow::make_design_page() {
   down_->addWidget(middle);
   down_->addWidget(tray_);
   down_->setStretchFactor(0, 1);
+  tray_->setMinimumHeight(kControlHeight);  // or large text leaves no room for the drawing
   tray_->hide();
   across_ = new QSplitter(Qt::Horizontal);
   across_->addWidget(palette_);
@@ -140,6 +141,7 @@ void MainWindow::show_status() {
 void MainWindow::make_pages() {
   results_ = new ResultsPage(document_);
   compare_ = new ComparePage(document_);
+  plan_ = new PlanPage(document_);
   lessons_ = new LessonsPage;
   lesson_ = new LessonPanel;
   lesson_->hide();
@@ -147,7 +149,7 @@ void MainWindow::make_pages() {
   pages_->setObjectName("pages");
   pages_->setDocumentMode(true);
   for (QWidget* page :
-       std::initializer_list<QWidget*>{make_design_page(), results_, compare_, lessons_})
+       std::initializer_list<QWidget*>{make_design_page(), results_, compare_, plan_, lessons_})
     pages_->addTab(page, {});
   outer_ = new QSplitter(Qt::Horizontal);
   outer_->addWidget(lesson_);
@@ -164,7 +166,8 @@ void MainWindow::make_pages() {
     pages_->setTabText(0, tr("Design"));
     pages_->setTabText(1, tr("Results"));
     pages_->setTabText(2, tr("Compare"));
-    pages_->setTabText(3, tr("Lessons"));
+    pages_->setTabText(3, tr("Plan"));
+    pages_->setTabText(4, tr("Lessons"));
     side_->setTabText(0, tr("Brief"));
     side_->setTabText(1, tr("All properties"));
     side_->setTabText(2, tr("Text"));
@@ -197,6 +200,10 @@ void MainWindow::connect_pages() {
   connect(view_, &CanvasView::say, this, &MainWindow::say);
   connect(results_, &ResultsPage::say, this, &MainWindow::say);
   connect(compare_, &ComparePage::say, this, &MainWindow::say);
+  connect(plan_, &PlanPage::say, this, &MainWindow::say);
+  connect(plan_, &PlanPage::design_asked, this, [this](const QString& yaml, const QString& name) {
+    if (may_lose_changes()) show_copy(yaml, name);
+  });
   connect(playback_, &PlaybackPanel::say, this, &MainWindow::say);
   connect(structure_, &StructurePanel::say, this, &MainWindow::say);
   connect(palette_, &Palette::asked, this, [this](const QString& kind) { view_->add(kind); });

@@ -16,7 +16,8 @@ struct ShownDesign {
 };
 
 /// The first design is the one that the others are compared with. `note`: below the sentence.
-void compose_comparison(Poster& poster, const std::vector<ShownDesign>& designs, const QString& note);
+void compose_comparison(Poster& poster, const std::vector<ShownDesign>& designs,
+                        const QString& note);
 
 /// Certain, and none but for rounding.
 bool is_none(const Difference& difference);

@@ -213,8 +213,8 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   auto* split = new QSplitter(Qt::Vertical);
   split->addWidget(tree_);
   split->addWidget(below);
-  split->setStretchFactor(0, 3);
-  split->setStretchFactor(1, 2);
+  split->setStretchFactor(0, 1);
+  split->setSizes({4000, 1000});
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
@@ -494,8 +494,9 @@ void PropertySheet::rebuild() {
     const Form form = form_of(topology, at->section, things_);
     records_.push_back(form.record);
     QString title =
-        QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\">%3</a>")
-            .arg(thing_.toHtmlEscaped().remove("domain:"), form.noun.toHtmlEscaped(), tr("rename"));
+        QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\" style=\"color:%4\">%3</a>")
+            .arg(thing_.toHtmlEscaped().remove("domain:"), form.noun.toHtmlEscaped(), tr("rename"),
+                 theme_of(palette()).accent.name());
     if (at->of > 1) {
       title += QStringLiteral("<br/><small>%1</small>")
                    .arg(tr("written as %1, for %n alike", nullptr, static_cast<int>(at->of))

@@ -48,6 +48,7 @@ LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
   open_ = new QPushButton;
   compare_ = new QPushButton;
   auto* buttons = new QVBoxLayout;
+  buttons->setSpacing(kSpace);
   buttons->addWidget(open_);
   buttons->addWidget(compare_);
   buttons->addStretch();

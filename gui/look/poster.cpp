@@ -99,10 +99,12 @@ void Poster::paint(QPainter& painter) const {
   for (const auto& piece : pieces_) piece(painter);
 }
 
-QString Poster::tip_at(QPointF at) const {
-  const auto found =
-      std::ranges::find_if(tips_, [&](const auto& tip) { return tip.first.contains(at); });
-  return found == tips_.end() ? QString() : found->second;
+Poster::Tip Poster::tip_at(QPointF at) const {
+  const auto distance = [at](const Tip& tip) {
+    return tip.box.contains(at) ? QLineF(at, tip.box.center()).length() : HUGE_VAL;
+  };
+  const auto nearest = std::ranges::min_element(tips_, {}, distance);
+  return nearest != tips_.end() && nearest->box.contains(at) ? *nearest : Tip{};
 }
 
 PosterView::PosterView(const QString& name) {
@@ -131,11 +133,20 @@ void PosterView::compose() {
   viewport()->update();
 }
 
+QTransform PosterView::placing() const {
+  return QTransform::fromTranslate(kPosterMargin, kSpace - verticalScrollBar()->value())
+      .scale(text_scale(), text_scale());
+}
+
 void PosterView::paintEvent(QPaintEvent*) {
   QPainter painter(viewport());
-  painter.translate(kPosterMargin, kSpace - verticalScrollBar()->value());
-  painter.scale(text_scale(), text_scale());
+  painter.setTransform(placing(), true);
   poster_.paint(painter);
+}
+
+void PosterView::mousePressEvent(QMouseEvent* event) {
+  const Poster::Tip tip = poster_.tip_at(placing().inverted().map(event->position()));
+  if (tip.click && event->button() == Qt::LeftButton) tip.click();
 }
 
 void PosterView::resizeEvent(QResizeEvent*) { compose(); }
@@ -150,8 +161,8 @@ void PosterView::changeEvent(QEvent* event) {
 bool PosterView::viewportEvent(QEvent* event) {
   if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
   const auto& asks = *static_cast<QHelpEvent*>(event);
-  const QPointF at = asks.pos() - QPoint(kPosterMargin, kSpace - verticalScrollBar()->value());
-  QToolTip::showText(asks.globalPos(), poster_.tip_at(at / text_scale()).toHtmlEscaped(), this);
+  const QPointF at = placing().inverted().map(QPointF(asks.pos()));
+  QToolTip::showText(asks.globalPos(), poster_.tip_at(at).words.toHtmlEscaped(), this);
   return true;
 }
 

@@ -22,6 +22,12 @@ class Poster {
     Qt::AlignmentFlag align = Qt::AlignLeft;
   };
 
+  struct Tip {
+    QRectF box;
+    QString words;
+    std::function<void()> click;
+  };
+
   Poster(const Theme& theme, double width) : theme_(&theme), width_(width) {}
 
   const Theme& theme() const { return *theme_; }
@@ -37,10 +43,15 @@ class Poster {
   /// In a circle; that of `Sign::down` is filled.
   void sign(Sign sign, const QRectF& box, QColor Theme::*own);
   void picture(const QRectF& box, std::function<void(QPainter&)> paint);
-  void add_tip(const QRectF& box, const QString& tip) { tips_.emplace_back(box, tip); }
+  /// `click`: what a click into the box does.
+  void add_tip(const QRectF& box, const QString& tip, std::function<void()> click = {}) {
+    tips_.push_back({box, tip, std::move(click)});
+  }
 
   void paint(QPainter& painter) const;
-  QString tip_at(QPointF at) const;
+  /// Of boxes that overlap, the one whose middle is nearest. Without words where there is none.
+  Tip tip_at(QPointF at) const;
+  const std::vector<Tip>& tips() const { return tips_; }
   /// All that was written, for screen readers.
   const QStringList& words() const { return words_; }
 
@@ -49,7 +60,7 @@ class Poster {
   double width_;
   double height_ = 0.0;
   std::vector<std::function<void(QPainter&)>> pieces_;
-  std::vector<std::pair<QRectF, QString>> tips_;
+  std::vector<Tip> tips_;
   QStringList words_;
 };
 
@@ -64,9 +75,12 @@ class PosterView final : public QAbstractScrollArea {
   /// The widget takes the height that the poster needs, and does not scroll.
   void set_as_high_as_poster() { is_as_high_ = true; }
   const Poster& poster() const { return poster_; }
+  /// From the poster to the viewport.
+  QTransform placing() const;
 
  protected:
   void paintEvent(QPaintEvent* event) override;
+  void mousePressEvent(QMouseEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
   bool viewportEvent(QEvent* event) override;

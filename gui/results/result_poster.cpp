@@ -62,7 +62,8 @@ double add_verdict(Poster& poster, Column at, const cli::ObjectiveVerdict& verdi
               color_of(verdict.tone));
   poster.add_tip({at.x, at.y, at.width, 52}, text(verdict.objective));
   const Poster::Ink large{TypeSize::heading};
-  const QString objective = text(verdict.objective).section('(', 0, 0).trimmed();
+  const QString objective =
+      Results::tr("Goal: %1").arg(text(verdict.objective).section('(', 0, 0).trimmed());
   const bool fits = Poster::width_of(objective, large) <= at.width - kSign;
   const double y =
       poster

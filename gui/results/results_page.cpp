@@ -11,6 +11,8 @@
 #include "gui/look/words.hpp"
 #include "gui/results/figures_table.hpp"
 #include "gui/results/result_poster.hpp"
+#include "studies/cli/output.hpp"
+#include "studies/cli/run_report.hpp"
 
 namespace nines::gui {
 
@@ -86,7 +88,15 @@ QWidget* ResultsPage::make_bar() {
   QPushButton* const settings = make_button(ButtonRole::link, "settings");
   settings->setCheckable(true);
   row->addWidget(settings);
+  report_ = make_button(ButtonRole::link, "run-report");
+  row->addWidget(report_);
+  connect(report_, &QPushButton::clicked, this, [this] {
+    save_report(QFileDialog::getSaveFileName(this, tr("Save the report"), "report.html"));
+  });
+  connect(&reporting_, &Task::failed, this,
+          [this](const QString& why) { QMessageBox::warning(this, tr("Save the report"), why); });
   texts_.set([this, settings] {
+    report_->setText(tr("Report…"));
     settings->setText(tr("Settings"));
     services_->setAccessibleName(tr("Service"));
   });
@@ -130,6 +140,10 @@ void ResultsPage::start() {
     const Campaign campaign = controls_->campaign(*topology);
     from_ = document_.topology()->input_hash;
     question_ = controls_->question();
+    const Loaded& design = document_.loaded();
+    loaded_ = std::make_shared<const Loaded>(
+        Loaded{.source = design.source, .files = design.files, .topology = topology});
+    trim_ = controls_->trim();
     answer_ = {{topology, document_.positions()}};
     {
       const QSignalBlocker quiet(services_);
@@ -174,6 +188,7 @@ void ResultsPage::show_age() {
 
 /// Only the view that is looked at is renewed.
 void ResultsPage::show_answer() {
+  report_->setEnabled(answer_.is_known() && answer_.summary() != nullptr);
   renewal_.stop();
   views_.button(static_cast<int>(view_))->setChecked(true);
   services_->setVisible(services_->count() > 1);
@@ -216,6 +231,21 @@ std::vector<Chart> ResultsPage::charts() const {
 void ResultsPage::solve_exactly() {
   show_view(View::exact);
   exact_->start();
+}
+
+void ResultsPage::save_report(const QString& path) {
+  if (path.isEmpty() || !answer_.is_known() || answer_.summary() == nullptr) return;
+  Q_EMIT say(tr("Writing the report…"));
+  reporting_.start([this, path, answer = answer_, summary = *answer_.summary(), loaded = loaded_,
+                    trim = trim_, language = language_of_window()](const std::atomic<bool>&) {
+    const LoadedStudy study =
+        cli::run_as_study(*loaded, loaded->source.text(), answer.result->campaign, trim, "");
+    cli::Drawing figures({"--run", study.study ? study.study->label(0) : ""},
+                         charted_bytes(*answer.result));
+    cli::write_output(
+        utf8(path), cli::run_report_html(study, answer.report(), summary, language, &figures, ""));
+    return [this, path] { Q_EMIT say(tr("Saved %1.").arg(path)); };
+  });
 }
 
 void ResultsPage::save_all(QWidget* over) {

@@ -43,6 +43,9 @@ class ResultsPage final : public QWidget {
   std::vector<Chart> charts() const;
   QString exact_note() const { return exact_->note(); }
   void save_all(QWidget* over);
+  /// The page of `nines run --report`, made in the background.
+  void save_report(const QString& path);
+  bool is_reporting() const { return reporting_.running(); }
 
  Q_SIGNALS:
   void say(const QString& text);
@@ -61,17 +64,21 @@ class ResultsPage final : public QWidget {
 
   Document& document_;
   RunJob job_;
+  Task reporting_;
   Texts texts_;
   Answer answer_;
   std::shared_ptr<Summaries> summaries_;  ///< the thread of the runs writes them
   std::string from_;                      ///< input hash of the document that was simulated
   QString question_;                      ///< and the settings
+  std::shared_ptr<const Loaded> loaded_;  ///< what was simulated
+  Trim trim_;
   View view_ = View::summary;
   QTimer renewal_;
 
   QButtonGroup views_;
   QWidget* bar_;
   QComboBox* services_ = nullptr;
+  QPushButton* report_ = nullptr;
   RunControls* controls_;
   Caption* stale_;
   QStackedWidget* stack_;

@@ -802,6 +802,53 @@
     </message>
 </context>
 <context>
+    <name>Planning</name>
+    <message>
+        <source>Recommended</source>
+        <translation>권고안</translation>
+    </message>
+    <message>
+        <source>Meets the objectives</source>
+        <translation>목표 충족</translation>
+    </message>
+    <message>
+        <source>Too close to an objective to tell</source>
+        <translation>목표에 너무 가까워 판정 불가</translation>
+    </message>
+    <message>
+        <source>Misses: %1</source>
+        <translation>목표 미달: %1</translation>
+    </message>
+    <message>
+        <source>Down in an average year; the line is what is allowed: %1</source>
+        <translation>연평균 중단 시간(선은 허용치 %1)</translation>
+    </message>
+    <message>
+        <source>Down in an average year</source>
+        <translation>연평균 중단 시간</translation>
+    </message>
+    <message>
+        <source>%1 paid in %2</source>
+        <translation>%2 동안 낼 돈(%1)</translation>
+    </message>
+    <message>
+        <source>A dot meets the objectives, a cross misses them, a ring is too close to tell. Click one for its figures.</source>
+        <translation>점은 목표 충족, 가위표는 목표 미달, 빈 원은 판정 불가입니다. 클릭하면 수치가 나옵니다.</translation>
+    </message>
+    <message>
+        <source>To pay now</source>
+        <translation>지금 낼 돈</translation>
+    </message>
+    <message>
+        <source>Paid in %1</source>
+        <translation>%1 동안 낼 돈</translation>
+    </message>
+    <message>
+        <source>With what is lost</source>
+        <translation>손실 포함 합계</translation>
+    </message>
+</context>
+<context>
     <name>Results</name>
     <message>
         <source>over %1</source>
@@ -962,6 +1009,10 @@
     <message>
         <source>In words</source>
         <translation>설명</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>목표: %1</translation>
     </message>
 </context>
 <context>
@@ -2466,6 +2517,14 @@
         <source>%1; ranges are 95 % sure</source>
         <translation>%1, 범위는 95% 신뢰 구간</translation>
     </message>
+    <message>
+        <source>Pl&amp;an</source>
+        <translation>구매 계획(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>구매 계획</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::NextStepBar</name>
@@ -2615,6 +2674,156 @@
     <message>
         <source>Its power fails once in 3 years. It takes its share of each group.</source>
         <translation>전원이 3년에 1회 고장 납니다. 각 그룹의 구성원을 나누어 받습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PlanForm</name>
+    <message>
+        <source>Availability, at least</source>
+        <translation>가용성 하한</translation>
+    </message>
+    <message>
+        <source>Outages a year, at most</source>
+        <translation>연간 중단 횟수 상한</translation>
+    </message>
+    <message>
+        <source>Response time, at most</source>
+        <translation>응답 시간 상한</translation>
+    </message>
+    <message>
+        <source>Lost writes a year, at most</source>
+        <translation>연간 유실 쓰기 수 상한</translation>
+    </message>
+    <message>
+        <source>What may vary</source>
+        <translation>바꿔 볼 항목</translation>
+    </message>
+    <message>
+        <source>What a design must meet</source>
+        <translation>충족해야 할 목표</translation>
+    </message>
+    <message>
+        <source>Vary something else…</source>
+        <translation>다른 항목 추가…</translation>
+    </message>
+    <message>
+        <source>for example %1</source>
+        <translation>예: %1</translation>
+    </message>
+    <message>
+        <source>Members of %1</source>
+        <translation>%1 구성원 수</translation>
+    </message>
+    <message>
+        <source>Values, with commas between them</source>
+        <translation>값을 쉼표로 구분해 입력하세요</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>제거</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PlanPage</name>
+    <message>
+        <source>Plan</source>
+        <translation>구매 계획</translation>
+    </message>
+    <message>
+        <source>Design whose figures are shown</source>
+        <translation>수치를 표시할 안</translation>
+    </message>
+    <message>
+        <source>Save as a study…</source>
+        <translation>스터디로 저장…</translation>
+    </message>
+    <message>
+        <source>Draw it</source>
+        <translation>구성도로 열기</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>Open a study</source>
+        <translation>스터디 열기</translation>
+    </message>
+    <message>
+        <source>Studies (*.yaml *.yml)</source>
+        <translation>스터디 (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>Save as a study</source>
+        <translation>스터디로 저장</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>보고서 저장</translation>
+    </message>
+    <message>
+        <source>Something is wrong with the topology: see the problems.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>running…</source>
+        <translation>실행 중…</translation>
+    </message>
+    <message>
+        <source>Step 1 of 4, finding the cheapest design: %1</source>
+        <translation>1/4단계, 최저 비용 안 찾는 중: %1</translation>
+    </message>
+    <message>
+        <source>Step 2 of 4, comparing it with the nearest: %1</source>
+        <translation>2/4단계, 가까운 안과 비교하는 중: %1</translation>
+    </message>
+    <message>
+        <source>Step 3 of 4, following the years: %1</source>
+        <translation>3/4단계, 연도별 결과 계산 중: %1</translation>
+    </message>
+    <message>
+        <source>Step 4 of 4, trying other inputs: %1</source>
+        <translation>4/4단계, 입력값을 바꿔 보는 중: %1</translation>
+    </message>
+    <message>
+        <source>Open a study…</source>
+        <translation>스터디 열기…</translation>
+    </message>
+    <message>
+        <source>Back to the form</source>
+        <translation>입력 양식으로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Find the cheapest</source>
+        <translation>최저 비용 안 찾기</translation>
+    </message>
+    <message>
+        <source>The design or the question has changed since.</source>
+        <translation>계산한 뒤에 설계나 조건이 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>Give the parts their prices under All properties, say at the left what may vary and what a design must meet, and press Find the cheapest.</source>
+        <translation>‘모든 속성’에서 부품 가격을 입력하고, 왼쪽에서 바꿔 볼 항목과 목표를 정한 다음 ‘최저 비용 안 찾기’를 누르세요.</translation>
+    </message>
+    <message>
+        <source>What should we buy?</source>
+        <translation>무엇을 구매할까요?</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>저장했습니다: %1</translation>
+    </message>
+    <message>
+        <source>A study names the file of its design: save the design first.</source>
+        <translation>스터디에는 설계 파일이 필요합니다. 설계를 먼저 저장하세요.</translation>
+    </message>
+    <message>
+        <source>That is the file of the design: choose another name.</source>
+        <translation>설계 파일과 같은 이름입니다. 다른 이름을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -2978,6 +3187,22 @@
     <message>
         <source>Press Run. nines simulates thousands of years of the design, and tells how long it is down and why.</source>
         <translation>&apos;실행&apos;을 클릭하세요. 설계를 수천 년 동안 시뮬레이션해 중단 시간과 원인을 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>보고서 저장</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>Writing the report…</source>
+        <translation>보고서 작성 중…</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>저장했습니다: %1</translation>
     </message>
 </context>
 <context>

@@ -303,10 +303,10 @@ std::string report_html(const ReportParts& parts, const std::string& first_page)
   out += differences;
   if (of_designs) out += in_full(parts);
   out += "<h2 id=\"made\">How it was made</h2>\n";
-  out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n<pre>", version(),
+  out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n", version(),
                      escaped(parts.machine), topology.input_hash);
-  for (const std::string& command : parts.commands) out += escaped(command) + "\n";
-  out += "</pre>\n";
+  if (!parts.commands.empty())
+    out += "<pre>" + escaped(joined(parts.commands, "\n")) + "\n</pre>\n";
   const auto text_of = [&](const std::string& what, const std::string& text) {
     if (text.empty()) return;
     out += "<details><summary>" + what + "</summary><pre>" + escaped(text) + "</pre></details>\n";

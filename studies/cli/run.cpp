@@ -9,15 +9,13 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/cli/html.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
-#include "studies/cli/picture.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/cli/purchase/run_page.hpp"
 #include "studies/cli/refusal.hpp"
 #include "studies/cli/report.hpp"
+#include "studies/cli/run_report.hpp"
 #include "studies/cli/summary/summary.hpp"
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
@@ -199,7 +197,6 @@ Exact exact_of(const Topology& topology, const System& system, const Campaign& c
   }
 }
 
-/// The run as a study with one design, of which its report tells.
 LoadedStudy as_study(const RunOptions& options, const Loaded& loaded, const Campaign& campaign) {
   if (options.memoryless || campaign.questions.until_first_outage || options.check_exact ||
       !options.at.empty() || !options.time_limit.empty() ||
@@ -208,51 +205,17 @@ LoadedStudy as_study(const RunOptions& options, const Loaded& loaded, const Camp
         "--report goes with plain runs: leave out --memoryless, --until, --at, --check-exact and "
         "--time-limit, and take a seed below 2^53");
   }
-  StudyTexts texts;
-  texts.path = loaded.source.path();
-  texts.topology_path = loaded.source.path();
-  texts.topology_text =
+  std::string text =
       options.what_if.empty() ? loaded.source.text() : write_yaml(*loaded.topology, loaded.files);
-  texts.files = loaded.files;
-  texts.text = fmt::format(
-      "nines-study: 1\ntitle: {}\ntopology: {}\n{}seed: {}\n"
-      "confidence: {} %\nsteady_state: {}\n",
-      in_quotes(loaded.topology->title.empty() ? loaded.topology->name : loaded.topology->title),
-      in_quotes(texts.path), campaign.with_copies ? "" : fmt::format("runs: {}\n", campaign.runs),
-      campaign.seed, 100.0 * campaign.confidence, campaign.steady_state);
-  texts.text += options.experiment.empty()
-                    ? fmt::format("horizon: {}s\n", campaign.horizon_s)
-                    : fmt::format("experiment: {}\n", in_quotes(options.experiment));
-  if (options.untouched) texts.text += "untouched: true\n";
-  if (campaign.precision) {
-    texts.text += fmt::format("precision: {} %\nprecision_of: {}\n", 100.0 * *campaign.precision,
-                              options.measure.empty() ? "unavailability" : options.measure);
-  }
-  // One design changes nothing in the document.
-  LoadedStudy study = load_study(
-      std::move(texts),
-      Loaded{.source = loaded.source, .files = loaded.files, .topology = loaded.topology});
-  if (!study.study) throw std::runtime_error("--report: " + render(study));
-  study.study->campaign = campaign;
-  return study;
+  return run_as_study(loaded, std::move(text), campaign, {options.untouched, options.experiment},
+                      options.measure);
 }
 
 void write_report(const RunOptions& options, const LoadedStudy& study, const Report& report,
                   const RunSummary& summary, Drawing* drawing) {
-  const Outcome& outcome = report.outcome;
-  const bool complete = outcome.stopped_by != StoppedBy::interrupt;
-  StudyAnswer answer{{}, complete};
-  answer.designs.push_back(
-      {0, outcome.summary.runs, {}, complete, outcome.stopped_by, report.estimates, {}});
-  ReportParts parts{study, answer, {}, {options.command}, this_machine(), summary};
-  if (drawing != nullptr) {
-    parts.figures = drawing->figures();
-    parts.picture = picture_svg(report, summary_options(options).language, 0);
-  }
-  const std::string first_page =
-      first_page_of_run(study.base->topology, report, summary_options(options).language,
-                        options.no_figures ? Drawings::without : Drawings::with);
-  write_output(options.report, report_html(parts, first_page));
+  write_output(options.report,
+               run_report_html(study, report, summary, summary_options(options).language, drawing,
+                               options.command));
   if (!options.look.quiet) say("{}\n", options.report);
 }
 

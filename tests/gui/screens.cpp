@@ -84,6 +84,32 @@ void visit_results(MainWindow& w, const Look& look) {
   w.results().show_view(View::summary);
 }
 
+void visit_plan(MainWindow& w, const Look& look) {
+  w.document().copy(R"(nines: 1
+title: Web shop
+types:
+  server:
+    failures: {hardware: {mttf: 1y, mttr: 3d}}
+    cost: {buy: 4200 USD, run: 60 USD/month}
+  database: {like: server, cost: {buy: 9000 USD, run: 90 USD/month}}
+components:
+  users: {kind: client}
+  web-[1..3]: {kind: node, type: server}
+  db-[1..2]: {kind: node, type: database}
+groups:
+  web: {policy: active_active, members: web-*, need: 2}
+  db: {policy: active_active, members: db-*}
+services:
+  shop: {from: users, through: [web, db], objectives: {availability: 99.98 %}}
+costs: {lifetime: 5y}
+)",
+                    "shop.yaml");
+  w.show_page(MainWindow::Page::plan);
+  look("question");
+  w.plan_page().start();
+  look("plan");
+}
+
 }  // namespace
 
 QString Appearance::name() const {
@@ -134,6 +160,7 @@ void visit_screens(MainWindow& w, const QString& folder, const Look& look) {
   when_ready("start");
   visit_designs(w, when_ready);
   visit_results(w, when_ready);
+  visit_plan(w, when_ready);
   w.show_page(MainWindow::Page::lessons);
   w.lessons_page().gallery()->setCurrentRow(0);
   QTest::qWait(300);  // the first pictures of the gallery

@@ -9,12 +9,6 @@
 namespace nines::cli::sheet {
 namespace {
 
-struct Answer {
-  std::string headline;
-  std::vector<std::string> sentences;
-  std::string figures = {};
-};
-
 bool is_of_downtime(const JudgedObjective& o) {
   return o.measure == "unavailability" || o.measure == "downtime_per_year_s";
 }
@@ -291,7 +285,7 @@ std::size_t worst_year(const Phrasing& p) {
   return static_cast<std::size_t>(worst - years.begin());
 }
 
-std::string answer_html(const Phrasing& p) {
+Answer answer_in_words(const Phrasing& p) {
   Answer answer = answer_of_purchase(p);
   const auto unjudged = std::ranges::count_if(p.purchase.designs, [](const Candidate& d) {
     return !d.planned.problem.empty() && d.planned.missed.empty();
@@ -310,6 +304,11 @@ std::string answer_html(const Phrasing& p) {
                                      safe(p.purchase.service)));
   }
   std::erase(answer.sentences, "");
+  return answer;
+}
+
+std::string answer_html(const Phrasing& p) {
+  const Answer answer = answer_in_words(p);
   constexpr std::size_t kWidestLine = 42;
   return tag("h1", answer.headline, columns(answer.headline) > kWidestLine ? "long" : "") +
          tag("p", joined(answer.sentences, " "), "lead") + answer.figures;

@@ -68,9 +68,10 @@ std::string doubts_text(const Study& study, const Purchase& purchase, const Pain
     }
   }
   if (doubted == 0) return {};
-  if (tried > 0)
+  if (tried > 0) {
     lines +=
         lines.empty() ? "  no trial changes the choice\n" : "  no other trial changes the choice\n";
+  }
   return "\n" + paint.bold("How sure is the choice?") +
          paint.faint(
              fmt::format(" {} of {} tried, one at a time", tried, counted(doubted, "input"))) +

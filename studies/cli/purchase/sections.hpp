@@ -14,6 +14,12 @@ struct Section {
 };
 
 // answer.cpp
+struct Answer {
+  std::string headline;
+  std::vector<std::string> sentences;
+  std::string figures = {};
+};
+Answer answer_in_words(const Phrasing& p);
 /// The headline, one or two sentences, and four figures or the designs that are level.
 std::string answer_html(const Phrasing& p);
 /// The objectives that a design misses, by name.
