@@ -9,6 +9,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "studies/cli/purchase/purchase_html.hpp"
 #include "studies/cli/report.hpp"
 #include "studies/cli/study_output.hpp"
 
@@ -262,7 +263,8 @@ std::string report_html(const ReportParts& parts, const std::string& first_page)
       "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" +
-      escaped(title) + "</title>\n<style>" + kStyle + "</style>\n</head>\n<body>\n" + first_page +
+      escaped(title) + "</title>\n<style>" + kStyle +
+      (first_page.empty() ? "" : first_page_style()) + "</style>\n</head>\n<body>\n" + first_page +
       "<main>\n";
   out += "<h1>" + escaped(title) + "</h1>\n";
   if (parts.summary) out += summary_html(*parts.summary);

@@ -306,7 +306,7 @@ std::string plan_text(const LoadedStudy& loaded, const PlanResult& result, const
                       const Paint& paint, double seconds) {
   const Study& study = *loaded.study;
   return goals_text(loaded, result, paint, seconds) + chosen_text(study, result, paint) +
-         designs_text(study, result, paint) + purchase_text(study, purchase, paint);
+         purchase_text(study, purchase, paint) + designs_text(study, result, paint);
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,

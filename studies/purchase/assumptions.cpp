@@ -1,5 +1,6 @@
 #include "studies/purchase/assumptions.hpp"
 
+#include <map>
 #include <set>
 
 namespace nines {
@@ -27,14 +28,21 @@ Assumption::Kind kind_of_input(const Input& input) {
 }  // namespace
 
 void add_assumptions(const Topology& topology, std::vector<Assumption>& assumptions) {
-  std::set<std::string> listed;
-  for (const Assumption& known : assumptions) listed.insert(shared_path(known.input.path));
+  std::map<std::string, std::size_t> listed;
+  for (std::size_t a = 0; a < assumptions.size(); ++a)
+    listed[shared_path(assumptions[a].input.path)] = a;
   // All inputs of a part have one place.
   std::set<std::uint32_t> used;
   for (const Input& input : topology.resolved->inputs_in_use()) used.insert(input.place.begin);
   for (const Input& input : topology.resolved->inputs) {
     if (!used.contains(input.place.begin) || input.text == "none") continue;
-    if (input.path == "costs.lifetime" || !listed.insert(shared_path(input.path)).second) continue;
+    if (input.path == "costs.lifetime") continue;
+    const auto [known, is_new] = listed.emplace(shared_path(input.path), assumptions.size());
+    if (!is_new) {
+      Assumption& same = assumptions[known->second];
+      same.differs = same.differs || same.input.text != input.text;
+      continue;
+    }
     assumptions.push_back(
         {input, kind_of_input(input), input.text.find("..") != std::string::npos});
   }

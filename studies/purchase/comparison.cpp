@@ -31,6 +31,17 @@ std::vector<std::size_t> designs_to_compare(const Purchase& purchase, std::size_
   return numbers;
 }
 
+/// The interval of paired blocks knows nothing of outages that were not seen, as the intervals of
+/// the two designs do. Common failures cancel at most the doubt that both designs have.
+Estimate with_unseen(const Difference& d) {
+  Estimate wider = d.difference;
+  const double upwards = (d.other.high - d.other.value) - (d.first.high - d.first.value);
+  if (std::isnan(upwards)) return wider;
+  wider.high = std::max(wider.high, wider.value + upwards);
+  wider.low = std::min(wider.low, wider.value + upwards);
+  return wider;
+}
+
 void take_comparison(const Purchase& purchase, ComparedDesign compared, Candidate& design) {
   const CompiledDesign& compiled = *design.compiled;
   const RunsSummary& summary = compared.outcome.summary;
@@ -44,10 +55,10 @@ void take_comparison(const Purchase& purchase, ComparedDesign compared, Candidat
   account_for(purchase, design);
   for (const Difference& d : compared.differences) {
     if (d.measure == Compared::unavailability && d.service == purchase.service) {
-      design.more_down_s = map_rising(d.difference, [](double share) { return share * kYear_s; });
+      design.more_down_s = map_rising(with_unseen(d), [](double share) { return share * kYear_s; });
     } else if (d.measure == Compared::cost_per_year) {
       design.more_cost =
-          map_rising(d.difference, [&](double x) { return x * purchase.lifetime_s / kYear_s; });
+          map_rising(with_unseen(d), [&](double x) { return x * purchase.lifetime_s / kYear_s; });
     }
   }
 }

@@ -89,6 +89,7 @@ struct Assumption {
   Input input;
   Kind kind = Kind::other;
   bool has_range = false;
+  bool differs = false;  ///< other designs have another value, which is shifted by the same factor
   bool is_tried = false;
   std::vector<DoubtTrial> trials = {};  ///< by rising factor
 

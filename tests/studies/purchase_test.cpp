@@ -271,6 +271,18 @@ TEST(Purchase, MayAddAPartThatTheTopologyLacks) {
   EXPECT_NEAR(purchase.designs[1].costs.now - purchase.designs[0].costs.now, 100, 1e-6);
 }
 
+TEST(Purchase, NamesRivalsOfManyFactorsByWhatDiffers) {
+  const std::string text =
+      words_of(bought(R"(factors:
+  hosts: {count: "host-[1..9]", values: [1, 8]}
+  repairs: {path: "components.host-[1..9].failures.dead.mttr", values: [12h]}
+  price: {path: "components.host-[1..9].cost.buy", values: [1000 USD]}
+plan: {runs_at_most: 1280}
+)",
+                      cluster("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", "")));
+  EXPECT_TRUE(says(text, "The same with 1 host: not enough even with everything running."));
+}
+
 /// Passes on what a plan asks for, and is over after so many blocks.
 class Impatient final : public Leader {
  public:

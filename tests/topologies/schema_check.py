@@ -46,6 +46,7 @@ BEYOND_A_SCHEMA = {
     "provisioning-without-room", "provisioning-more-than-there-are", "life-by-the-clock", "overload-of-unequal-members", "hours-that-never-hold", "spares-that-never-come", "room-for-no-such-thing", "scaling-towards-a-full-member", "room-for-too-few", "room-for-nobody", "first-host",
     # Money and doubt: what numbers are beside one another.
     "input-doubt", "doubt-from-zero", "cost-in-two-currencies", "cost-of-what-cannot-fail",
+    "prices-without-effect",
     # What members missed; what a path makes of shards and queues.
     "copies-in-any", "copies-in-any-behind-queue", "queue-called-writes", "queue-drains-too-fast", "queue-in-reads",
     "queue-misplaced-in-writes", "queue-to-two-places", "queue-too-slow-on-average",

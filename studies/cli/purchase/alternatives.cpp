@@ -1,5 +1,7 @@
 // The designs that were refused: what each would save or cost, and what for.
 #include <algorithm>
+#include <cmath>
+#include <functional>
 
 #include "engine/base/lists.hpp"
 #include "studies/cli/purchase/sections.hpp"
@@ -25,7 +27,7 @@ std::string cheaper_design(const Phrasing& p, const Candidate& design) {
   const Wording& say = p.say;
   const std::string saved = p.money(-more_to_pay(p, design));
   const std::string down = down_a_year(p, design);
-  std::string text = tag("b", capital(p.name(design))) + ": ";
+  std::string text = tag("b", capital(p.rival(design))) + ": ";
   if (const Estimate lost = more_lost(p, design, 1.0); p.has_losses() && lost.low > 0) {
     text += say("{} less to pay in {}, but {} more lost. {}",
                 "{1} 동안 {0} 덜 내지만 {2} 더 잃습니다. {3}", saved, p.lifetime(), p.money(lost),
@@ -47,22 +49,29 @@ std::string cheaper_design(const Phrasing& p, const Candidate& design) {
 
 std::string dearer_design(const Phrasing& p, const Candidate& design) {
   const Wording& say = p.say;
-  std::string text = tag("b", capital(p.name(design))) + ": " +
+  std::string text = tag("b", capital(p.rival(design))) + ": " +
                      say("{} more to pay in {}", "{1} 동안 {0} 더 냅니다",
                          p.money(more_to_pay(p, design)), p.lifetime());
   if (const Estimate kept = more_lost(p, design, -1.0); p.has_losses() && kept.low > 0) {
     text += say(", {} less lost", ". 손실은 {} 줄어듭니다", p.money(kept));
   }
-  text += say(". Down {} a year instead of {}.", ". 연간 중단은 {1} 대신 {0}입니다.",
-              p.time(design.down_s), p.time(p.lead()->down_s));
+  const std::string then = p.time(design.down_s);
+  const std::string now = p.time(p.lead()->down_s);
+  text +=
+      then == now
+          ? say(". The downtime of a year is shorter by {}.", ". 연간 중단은 {} 줄어듭니다.",
+                p.time(map_falling(design.more_down_s, std::negate<>())))
+          : say(". Down {} a year instead of {}.", ". 연간 중단은 {1} 대신 {0}입니다.", then, now);
   if (design.fitness == Fitness::misses) {
     return text + say(" It misses the objective for {}.", " 목표 미달({}).",
                       say.names(missed_objectives(p, design)));
   }
-  if (design.break_even && p.purchase.price_of_hour == 0.0) {
-    text +=
-        say(" That pays if an hour down costs more than {}.",
-            " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.", p.money(*design.break_even));
+  if (design.break_even && std::isfinite(design.break_even->high) &&
+      p.purchase.price_of_hour == 0.0) {
+    const Estimate& even = *design.break_even;
+    text += say(" That pays if an hour down costs more than {}.",
+                " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.",
+                is_wide(even) ? p.money(even.high) : p.money(even));
   }
   return text;
 }
@@ -86,7 +95,7 @@ Section why_not_less(const Phrasing& p) {
   }
   if (too_small != nullptr && cheaper.size() < 3) {
     section.paragraphs.push_back(
-        tag("b", capital(p.name(*too_small))) +
+        tag("b", capital(p.rival(*too_small))) +
         p.say(": not enough even with everything running.", ": 모두 정상이어도 부족합니다."));
   }
   if (section.paragraphs.empty()) {
@@ -105,7 +114,9 @@ Section what_more_buys(const Phrasing& p) {
     any_dearer = true;
     if (design.more_down_s.high < 0) better.push_back(&design);
   }
-  std::ranges::stable_sort(better, {}, [](const Candidate* d) { return d->costs.paid(); });
+  std::ranges::stable_sort(better, {}, [](const Candidate* d) {
+    return std::pair(std::round(d->costs.paid()), d->down_s.value);
+  });
   for (const Candidate* const design : first_of(better, 2)) {
     section.paragraphs.push_back(dearer_design(p, *design));
   }

@@ -26,7 +26,7 @@ std::string four_figures(const Phrasing& p, const Candidate& design) {
   const std::string down = big_figure(
       say("Down in an average year", "연평균 중단"), p.time(design.down_s),
       p.purchase.allowance_s ? say("allowed: {}", "허용: {}", p.exact_time(*p.purchase.allowance_s))
-                             : say("no objective", "목표 없음"));
+                             : say("no limit is set", "허용치 없음"));
   if (p.purchase.currency.empty()) return tag("div", down, "four");
   const double later = c.buy - c.now;
   const std::string when = later >= 0.5 ? say("and {} later", "이후 {} 추가", p.money(later))
@@ -76,9 +76,11 @@ std::vector<std::string> objectives_met(const Phrasing& p, const Candidate& desi
     if (!is_of_downtime(o) || !p.purchase.allowance_s) others.push_back(p.measure(o.measure));
   }
   if (!others.empty()) {
-    sentences.push_back(say(sentences.empty() ? "It meets the objective for {}."
-                                              : "It also meets the objective for {}.",
-                            "다음 목표를 지킵니다: {}.", say.names(others)));
+    sentences.push_back(
+        say(sentences.empty() ? "It meets the objective for {}."
+                              : "It also meets the objective for {}.",
+            sentences.empty() ? "다음 목표를 지킵니다: {}." : "다음 목표도 지킵니다: {}.",
+            say.names(others)));
   }
   return sentences;
 }
@@ -116,10 +118,10 @@ std::string why_chosen(const Phrasing& p, const Candidate& chosen) {
   if (second != nullptr && second->more_cost.value < tolerance) {
     if (!(second->more_down_s.low > 0) && !(second->more_down_s.high < 0)) {
       return say("It costs about as much as {}.", "비용은 다음 안과 거의 같습니다: {}.",
-                 p.name(*second));
+                 p.rival(*second));
     }
     return say("It costs about as much as {}, and is down {} a year instead of {}.",
-               "비용은 다른 안({0})과 거의 같고, 연간 중단은 {2} 대신 {1}입니다.", p.name(*second),
+               "비용은 다른 안({0})과 거의 같고, 연간 중단은 {2} 대신 {1}입니다.", p.rival(*second),
                p.time(chosen.down_s), p.time(second->down_s));
   }
   const auto is_judged = [](const Candidate& d) {
@@ -204,11 +206,14 @@ Answer undecided(const Phrasing& p) {
   std::string rows;
   for (const Candidate* const d : first_of(level, kMostLevel)) {
     const LifetimeCosts& c = d->costs;
-    rows +=
-        tag("tr", tag("td", capital(p.name(*d))) + tag("td", p.price(c.now), "n") +
-                      tag("td", p.money((c.run + c.repairs.value) / p.years()), "n") +
-                      tag("td", interval(c.all, [](double x) { return to_digits(x, 3); }), "n") +
-                      tag("td", p.time(d->down_s), "n"));
+    rows += tag("tr", tag("td", capital(p.name(*d))) + tag("td", p.price(c.now), "n") +
+                          tag("td", p.money((c.run + c.repairs.value) / p.years()), "n") +
+                          tag("td",
+                              c.all.high > c.all.low
+                                  ? interval(c.all, [](double x) { return to_digits(x, 3); })
+                                  : to_digits(c.all.value, 3),
+                              "n") +
+                          tag("td", p.time(d->down_s), "n"));
   }
   if (rows.empty()) return answer;
   answer.figures = table_html(
@@ -266,7 +271,16 @@ std::vector<std::string> missed_objectives(const Phrasing& p, const Candidate& d
   for (const JudgedObjective& o : design.planned.objectives) {
     const bool misses = o.mean ? (o.at_least ? o.mean->high < o.limit : o.mean->low > o.limit)
                                : o.years_met && o.years_met->high < kMostYearsMeet;
-    if (misses || o.measure == design.planned.missed) add_once(names, p.measure(o.measure));
+    if (!misses && o.measure != design.planned.missed) continue;
+    std::string figure;
+    if (o.mean && !is_of_downtime(o)) {
+      figure = p.say(" ({} instead of {})", "({}, 목표는 {})",
+                     p.amount(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
+                     p.amount(o.measure, o.limit, 1e-6 * o.limit));
+    } else if (!o.mean && o.years_met) {
+      figure = p.say(" (met in {} of 100 cases)", "(100번 중 {} 충족)", p.odds(*o.years_met));
+    }
+    add_once(names, p.measure(o.measure) + figure);
   }
   return names;
 }

@@ -16,7 +16,10 @@ namespace {
 std::string change_of_choice(const Phrasing& p, const Assumption& assumption,
                              const DoubtTrial& trial) {
   const Wording& say = p.say;
-  const std::string value = tied(safe(trial.text));
+  const std::string value =
+      tied(safe(trial.text)) +
+      (assumption.differs ? say(" (the other designs changed alike)", "(다른 안도 같은 비율로)")
+                          : "");
   const std::string head =
       tag("b", capital(p.name(assumption)) + ", " + tied(safe(assumption.input.text)) + ".");
   if (p.is_single()) {
@@ -84,16 +87,22 @@ std::string doubts_without_effect(const Phrasing& p, std::size_t told) {
                             p.small(changing - told)));
   }
   if (tried > changing) {
+    const std::string which =
+        tried < doubted ? (changing > 0 ? say("other one that was tried", "그 밖에 시험한 수치는")
+                                        : say("one that was tried", "시험한 수치는"))
+        : changing > 0 ? say("other one", "그 밖의 수치는")
+                       : say("one", "어느 하나를");
     sentences.push_back(
         say("With any {} halved or doubled{}{}, the {} is the same{}.",
-            "{0} 절반이나 두 배로{1} 바꾸어도{2} {3} {4}.",
-            changing > 0 ? say("other one", "그 밖의 수치는") : say("one", "어느 하나를"),
+            "{0} 절반이나 두 배로{1} 바꾸어도{2} {3} {4}.", which,
             has_range ? say(" or at an end of its range", "(범위가 있으면 그 끝으로)") : "",
             has_load ? say(", or a quarter more load", ", 부하가 25% 늘어도") : "",
             p.is_single() ? say("verdict", "판정은") : say("choice", "선택은"),
             undecided ? say(" or undecided", "같거나 미정입니다") : say("", "같습니다")));
   }
-  if (tried < doubted) {
+  if (tried == 0 && doubted > 0) {
+    sentences.push_back(say("No other values were tried.", "다른 값은 시험하지 않았습니다."));
+  } else if (tried < doubted) {
     sentences.push_back(say("{} of {} doubts were tried.",
                             "불확실한 수치 {1}개 중 {0}개를 시험했습니다.", tried, doubted));
   }
@@ -107,16 +116,20 @@ std::string price_of_downtime(const Phrasing& p) {
   std::string text = say("An hour down costs {}, day and night.",
                          "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.price(price));
   if (!p.is_decided()) return text;
-  if (const Candidate* const below = p.at(p.purchase.wins_below);
-      below != nullptr && below->break_even) {
-    text +=
-        say(" Below {} on average, {} is the cheapest.", " 평균 손실이 {} 아래이면 가장 싼 안: {}.",
-            p.money(*below->break_even), p.name(*below));
-  }
-  if (const Candidate* const above = p.at(p.purchase.wins_above);
-      above != nullptr && above->break_even) {
-    text += say(" Above {}, {} is the cheapest.", " 손실이 {} 위이면 가장 싼 안: {}.",
-                p.money(*above->break_even), p.name(*above));
+  for (const Candidate* const rival : {p.at(p.purchase.wins_below), p.at(p.purchase.wins_above)}) {
+    if (rival == nullptr || !rival->break_even || std::isinf(rival->break_even->high)) continue;
+    const Estimate& even = *rival->break_even;
+    if (is_wide(even)) {
+      text += say(" Somewhere between {} and {}, {} becomes the cheapest.",
+                  " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.", p.money(even.low),
+                  p.money(even.high), p.rival(*rival));
+    } else if (rival->more_down_s.value > 0) {
+      text += say(" Below {} on average, {} is the cheapest.",
+                  " 평균 손실이 {} 아래이면 가장 싼 안: {}.", p.money(even), p.rival(*rival));
+    } else {
+      text += say(" Above {}, {} is the cheapest.", " 손실이 {} 위이면 가장 싼 안: {}.",
+                  p.money(even), p.rival(*rival));
+    }
   }
   return text;
 }
@@ -145,14 +158,14 @@ std::string room_for_prices(const Phrasing& p) {
   }
   return p.say("With prices up to {} higher, the choice still costs less than {}.",
                "이 안의 가격이 {}까지 올라도 다음으로 싼 안({})보다 쌉니다.",
-               tied(p.say.share(std::floor(100 * room) / 100)), p.name(*second));
+               tied(p.say.share(std::floor(100 * room) / 100)), p.rival(*second));
 }
 
 std::string span_of_time(const Phrasing& p) {
   const Purchase& purchase = p.purchase;
   const Candidate& lead = *p.lead();
-  if (purchase.years_differ && purchase.horizon_s < purchase.lifetime_s &&
-      !purchase.currency.empty()) {
+  if ((purchase.years_differ || purchase.horizon_s < kYear_s - 1.0) &&
+      purchase.horizon_s < purchase.lifetime_s && !purchase.currency.empty()) {
     return tag("span",
                p.say("Only the first {} of {} were simulated; later years may be worse.",
                      "{1} 가운데 처음 {0}만 시뮬레이션했습니다. 그 뒤는 더 나쁠 수 있습니다.",

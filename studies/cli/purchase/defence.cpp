@@ -40,7 +40,11 @@ std::string assumption_row(const Phrasing& p, const Assumption& a) {
                              : a.input.source == "round" || a.input.source == "guess"
                                  ? tag("span", say("guessed", "어림값"), "none")
                                  : safe(a.input.source);
-  const std::string head = cells_of({capital(p.name(a)), safe(a.input.text), source});
+  const std::string head =
+      cells_of({capital(p.name(a)),
+                safe(a.input.text) +
+                    (a.differs ? tag("small", say("differs by design", "안마다 다름")) : ""),
+                source});
   if (a.trials.empty())
     return tag("tr", head + cells_of({"–", "–", say("not tried", "시험 안 함")}, "soft"));
   const auto each = [&](auto text_of) { return joined(a.trials, "<br>", text_of); };

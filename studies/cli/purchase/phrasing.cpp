@@ -18,6 +18,18 @@ bool is_none(const DesignOption& option) {
   return option.label == "none" || option.label == "없음";
 }
 
+/// "server" of "servers", "switch" of "switches".
+std::string singular(std::string noun) {
+  if (noun.ends_with("ies")) return noun.replace(noun.size() - 3, 3, "y");
+  if (noun.ends_with("ches") || noun.ends_with("xes")) {
+    if (!noun.ends_with("aches")) noun.pop_back();
+  } else if (!noun.ends_with('s') || noun.ends_with("ss")) {
+    return noun;
+  }
+  noun.pop_back();
+  return noun;
+}
+
 bool any_price(const std::vector<double>& prices) {
   return std::ranges::any_of(prices, [](double price) { return price > 0; });
 }
@@ -76,7 +88,7 @@ std::string Phrasing::within(const Estimate& e, Format format, Format rougher) c
   if (half <= 0.1 * e.value || e.high <= 0) return format(e.value);
   if (std::isinf(e.high) && !(e.value > 0)) return say("none seen", "관측되지 않음");
   if (std::isinf(e.high)) return say("{} or more", "{} 이상", rougher(e.low));
-  if (half <= 0.3 * e.value) return say("about {}", "약 {}", rougher(e.value));
+  if (!is_wide(e)) return say("about {}", "약 {}", rougher(e.value));
   if (e.low < 0.1 * e.high) return say("less than {}", "{} 미만", rougher(e.high));
   const std::string low = rougher(e.low);
   const std::string high = rougher(e.high);
@@ -199,10 +211,8 @@ std::string Phrasing::name(const Candidate& design) const {
     const std::string factor = safe(option.factor);
     const std::string label = safe(option.label);
     if (is_none(option)) continue;
-    if (option.kind == DesignOption::Kind::count) {
-      parts.push_back(say("{}\u00a0{}", "{1} {0}대", label, factor));
-    } else if (all.size() > 1) {
-      parts.push_back(fmt::format("{} {}", factor, label));
+    if (option.kind == DesignOption::Kind::count || all.size() > 1) {
+      parts.push_back(safe(words(option)));
     } else {
       // A label of several words names the design by itself.
       const bool has_words = label.find(' ') != std::string::npos && !number_of(option.label);
@@ -213,13 +223,43 @@ std::string Phrasing::name(const Candidate& design) const {
   return alone ? say("{} alone", "{}만", parts.front()) : joined(parts, ", ");
 }
 
+std::string Phrasing::words(const DesignOption& option) const {
+  if (is_none(option)) return say("no {}", "{} 없음", option.factor);
+  if (option.kind != DesignOption::Kind::count) return option.factor + " " + option.label;
+  return say("{0}\u00a0{2}", "{1} {0}대", option.label, option.factor,
+             option.label == "1" ? singular(option.factor) : option.factor);
+}
+
+std::vector<DesignOption> Phrasing::differences(const Candidate& design) const {
+  std::vector<DesignOption> others;
+  const std::size_t factors = design.options.size();
+  if (factors < 3 || lead() == nullptr || lead()->options.size() != factors) return others;
+  for (std::size_t f = 0; f < factors; ++f) {
+    if (design.options[f].label != lead()->options[f].label) others.push_back(design.options[f]);
+  }
+  return others;
+}
+
+std::string Phrasing::rival(const Candidate& design) const {
+  std::vector<std::string> changes;
+  for (const DesignOption& option : differences(design)) changes.push_back(safe(words(option)));
+  if (changes.empty() || changes.size() == design.options.size()) return name(design);
+  return say("the same with {}", "변경안({})", say.names(changes, changes.size()));
+}
+
 std::string Phrasing::short_name(const Candidate& design) const {
   constexpr std::size_t kWidest = 22;
+  if (design.options.size() >= 3 && &design == lead() && is_decided())
+    return say("chosen", "선택한 안");
+  if (const auto others = differences(design); !others.empty() && is_decided()) {
+    return shortened(joined(others, ", ", [&](const DesignOption& o) { return words(o); }),
+                     kWidest + 4);
+  }
   std::vector<std::string> parts;
   for (const DesignOption& option : design.options) {
     const bool counts = option.kind == DesignOption::Kind::count && design.options.size() == 1;
     if (is_none(option)) continue;
-    parts.push_back(counts ? say("{} {}", "{}대", option.label, option.factor) : option.label);
+    parts.push_back(counts ? words(option) : option.label);
   }
   if (design.options.empty()) return say("as it is", "현재 구성");
   return parts.empty() ? say("none", "없음") : shortened(joined(parts, " + "), kWidest);
@@ -263,7 +303,7 @@ std::string Phrasing::name(const Assumption& assumption) const {
 
 std::string Phrasing::choice(const DoubtTrial& trial) const {
   if (is_single()) return trial.chosen ? say("met", "충족") : say("missed", "미달");
-  return trial.chosen ? name(purchase.designs[*trial.chosen])
+  return trial.chosen ? rival(purchase.designs[*trial.chosen])
                       : say("no design is enough", "충분한 안 없음");
 }
 

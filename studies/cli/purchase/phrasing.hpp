@@ -1,6 +1,7 @@
 // Phrasing: the figures and names of a purchase as its report says them. All texts are HTML.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,8 @@ namespace nines::cli::sheet {
 std::string safe(const std::string& text);
 /// With a capital letter first.
 std::string capital(std::string text);
+/// Whether an estimate is too wide to be told as one figure.
+inline bool is_wide(const Estimate& e) { return e.high - std::max(0.0, e.low) > 0.6 * e.value; }
 /// No line breaks within.
 std::string tied(const std::string& text);
 /// "<b>text</b>"; `kind` is its class.
@@ -64,6 +67,9 @@ class Phrasing {
 
   /// "29 hosts", "generator 22 kW, second line LTE", "second line LTE alone".
   std::string name(const Candidate& design) const;
+  /// The same; where there are many factors, only what differs from the lead: "the same with 1
+  /// balancer".
+  std::string rival(const Candidate& design) const;
   /// For drawings, as plain text: "22 kW + LTE".
   std::string short_name(const Candidate& design) const;
   /// Whether all options of the design are `none`.
@@ -74,6 +80,10 @@ class Phrasing {
   std::string choice(const DoubtTrial& trial) const;
 
  private:
+  /// Of a design with three factors or more, the options that the lead does not have; else none.
+  std::vector<DesignOption> differences(const Candidate& design) const;
+  /// As plain text: "29 hosts", "generator 22 kW".
+  std::string words(const DesignOption& option) const;
   template <class Format>
   std::string within(const Estimate& e, Format format, Format rougher) const;
   std::string with_currency(const std::string& digits) const;

@@ -163,10 +163,11 @@ std::string purchase_html(const Purchase& purchase, Language language, const std
       p.say("en", "ko"), question, sheet::kSheetStyle, sheets);
 }
 
+const char* first_page_style() { return sheet::kSheetStyle; }
+
 std::string first_page_html(const Purchase& purchase, Language language, Drawings drawings) {
   const sheet::Phrasing p(purchase, language);
-  return sheet::tag("style", sheet::kSheetStyle) +
-         sheet::first_sheet(p, drawings,
+  return sheet::first_sheet(p, drawings,
                             p.say("Next pages: the figures in full, and how they were computed",
                                   "다음 쪽: 전체 수치와 계산 방법"));
 }

@@ -14,7 +14,8 @@ std::string purchase_html(const Purchase& purchase, Language language, const std
 
 enum class Drawings : unsigned char { with, without };
 
-/// The first page alone with its style, to stand at the top of another page.
+/// The first page alone, to stand at the top of another page that has `first_page_style`.
 std::string first_page_html(const Purchase& purchase, Language language, Drawings drawings);
+const char* first_page_style();
 
 }  // namespace nines::cli

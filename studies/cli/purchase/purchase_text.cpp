@@ -29,6 +29,8 @@ std::string lifetime_text(const Purchase& purchase, const Candidate& chosen, con
   add("in all", c.all);
   const std::vector<PurchaseYear>& years = chosen.years;
   if (years.size() < 2) return out;
+  if (!purchase.years_differ && c.now == 0)
+    return out + row("to pay by year", money(years[0].paid) + " each");
   return out + row("to pay by year",
                    purchase.years_differ
                        ? joined(years, " · ", [](const PurchaseYear& y) { return money(y.paid); })

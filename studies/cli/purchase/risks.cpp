@@ -11,6 +11,15 @@
 namespace nines::cli::sheet {
 namespace {
 
+/// Years between two events that come so often a year: "about 50", "20 to 400".
+std::string years_between(const Phrasing& p, const Estimate& a_year) {
+  const auto years = [](double rate) { return to_digits(1 / rate, rate > 0.1 ? 1 : 2); };
+  if (!is_wide(a_year) || std::isinf(a_year.high))
+    return p.say("about {} years", "약 {}년", years(a_year.value));
+  if (!(a_year.low > 0)) return p.say("{} years or more", "{}년 이상", years(a_year.high));
+  return p.say("{} to {} years", "{}~{}년", years(a_year.high), years(a_year.low));
+}
+
 std::string how_often(const Phrasing& p, const ServiceEstimates& s) {
   const Wording& say = p.say;
   const double a_year = s.outages_per_year.value;
@@ -23,8 +32,8 @@ std::string how_often(const Phrasing& p, const ServiceEstimates& s) {
   }
   const std::string count = a_year < 10 ? money(a_year) : to_digits(a_year, 2);
   const std::string often =
-      a_year < 0.67 ? say("About one interruption in {} years", "약 {}년에 한 번 끊깁니다",
-                          to_digits(1 / a_year, a_year > 0.1 ? 1 : 2))
+      a_year < 0.67  ? say("One interruption in {}", "{}에 한 번 끊깁니다",
+                           years_between(p, s.outages_per_year))
       : count == "1" ? say("About one interruption a year", "1년에 한 번쯤 끊깁니다")
                      : say("About {} interruptions a year", "1년에 {}번쯤 끊깁니다", count);
   const auto& lengths = s.outage_length_quantiles_s;
@@ -49,10 +58,28 @@ std::string long_outages(const Phrasing& p, const LongOutages& seen) {
              joined(parts, say(", and ", ", ")));
 }
 
+/// The surge with which most of the downtime begins; empty: there is none.
+std::string surge_to_blame(const Phrasing& p) {
+  const ServiceEstimates& s = service_of(p.purchase, p.lead()->planned.estimates);
+  if (s.by_cause.empty() || s.by_cause.front().share.low <= 0.5) return {};
+  for (const TopologyService& service : p.lead()->compiled->topology->services) {
+    for (const Entry& surge : service.settings.table("surges")) {
+      const std::string& cause = s.by_cause.front().names.front();
+      if (cause.starts_with(service.name) && cause.find(surge.name.name) != std::string::npos)
+        return surge.name.name;
+    }
+  }
+  return {};
+}
+
 std::string main_causes(const Phrasing& p) {
   const std::vector<Cause> causes = causes_of_lead(p);
   if (causes.empty()) return {};
-  const std::string first = safe(causes.front().words);
+  std::string first = safe(causes.front().words);
+  if (const std::string surge = surge_to_blame(p); !surge.empty()) {
+    first = p.say("{} brings more load than the running servers carry",
+                  "{} 때 가동 중인 서버의 용량을 넘는 부하", safe(surge));
+  }
   if (causes.front().share.low > 0.5) return p.say("Main cause: {}.", "주된 원인: {}.", first);
   if (causes.size() == 1) return p.say("Cause seen: {}.", "관측된 원인: {}.", first);
   return p.say("Largest causes: {}; {}.", "큰 원인: {}; {}.", first, safe(causes[1].words));
@@ -121,13 +148,15 @@ void join_members(const Phrasing& p, const Topology& topology, std::vector<Cause
 }
 
 std::string data_losses(const Phrasing& p) {
-  double a_year = 0.0;
+  Estimate a_year{0.0, 0.0, 0.0};
   for (const GroupEstimates& group : p.lead()->planned.estimates.groups) {
-    if (group.losses) a_year += group.losses->data_losses_per_year.value;
+    if (!group.losses || !group.losses->may_lose_data) continue;
+    const Estimate& own = group.losses->data_losses_per_year;
+    a_year = {a_year.value + own.value, a_year.low + own.low, a_year.high + own.high};
   }
-  if (!(a_year > 0)) return {};
-  return p.say("All copies of some data are lost about once in {} years.",
-               "약 {}년에 한 번 데이터의 모든 사본이 유실됩니다.", to_digits(1 / a_year, 2));
+  if (!(a_year.value > 0)) return {};
+  return p.say("All copies of some data are lost once in {}.",
+               "{}에 한 번 데이터의 모든 사본이 유실됩니다.", years_between(p, a_year));
 }
 
 }  // namespace

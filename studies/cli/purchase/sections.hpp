@@ -22,7 +22,7 @@ struct Answer {
 Answer answer_in_words(const Phrasing& p);
 /// The headline, one or two sentences, and four figures or the designs that are level.
 std::string answer_html(const Phrasing& p);
-/// The objectives that a design misses, by name.
+/// The objectives that a design misses, each with its figure.
 std::vector<std::string> missed_objectives(const Phrasing& p, const Candidate& design);
 /// "down 6 min a year", "overloaded 92 days a year".
 std::string down_a_year(const Phrasing& p, const Candidate& design);
