@@ -61,7 +61,9 @@ const std::string kFewRuns = "plan: {runs_at_most: 6400}\n";
 std::string rack(const std::string& price_of_hour, const std::string& more = "") {
   return R"(title: One rack
 domains:
-  feed-a: {failures: {cut: {mttf: 0.5y, mttr: 4h, source: {mttf: "own: tickets", mttr: guess}}}, cost: {run: 1000 EUR/y}}
+  feed-a:
+    failures: {cut: {mttf: 0.5y, mttr: 4h, source: {mttf: "own: tickets", mttr: guess}}}
+    cost: {run: 1000 EUR/y}
   feed-b: {failures: {cut: {mttf: 0.5y, mttr: 4h}}, cost: {buy: 2000 EUR, run: 1000 EUR/y}}
   rack: {needs_any: [feed-a, feed-b]}
 components:
@@ -248,7 +250,13 @@ TEST(Purchase, PricesContractsSparesAndFailedRequests) {
   db: {kind: node, failures: {board: {mttf: 1y, time_to_repair: 1h, repair: {crew: vendor}}}}
 groups: {store: {policy: active_active, members: db}}
 crews: {vendor: {response: 24h, cost: {run: 500 EUR/y}}}
-services: {shop: {from: users, through: store, workload: {reads: 2/s}, request_cost: 0.01 EUR, downtime_cost: 28 EUR/h}}
+services:
+  shop:
+    from: users
+    through: store
+    workload: {reads: 2/s}
+    request_cost: 0.01 EUR
+    downtime_cost: 28 EUR/h
 objectives: {availability: 99 %}
 costs: {lifetime: 4y}
 )");

@@ -91,7 +91,7 @@ class Plane {
     }
     if (p.purchase.allowance_s.value_or(0.0) > 0) top_s_ = 2 * p.purchase.allowance_s.value_or(0.0);
     const double spread = std::max({most - least, 0.05 * most, 4.0});
-    step_ = round_step(spread / 3.5);
+    step_ = round_step(1.2 * spread * (width_of(money(most)) + 12) / kArea.wide);
     left_ = std::max(0.0, least - 0.1 * spread);
     right_ = most + 0.1 * spread;
   }
@@ -196,7 +196,9 @@ std::array<int, 3> dots_of(const std::array<Estimate, 3>& shares) {
     const auto owed = [&](std::size_t i) {
       return shares.at(i).value < 0.005 ? -HUGE_VAL : 100 * shares.at(i).value - dots.at(i);
     };
-    ++dots.at(std::ranges::max({std::size_t{0}, std::size_t{1}, std::size_t{2}}, {}, owed));
+    std::size_t next = 0;
+    for (std::size_t i = 1; i < dots.size(); ++i) next = owed(i) > owed(next) ? i : next;
+    ++dots.at(next);
   }
   return dots;
 }

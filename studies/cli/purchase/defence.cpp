@@ -9,14 +9,15 @@ namespace nines::cli::sheet {
 namespace {
 
 constexpr std::size_t kMostRows = 100;
+constexpr std::size_t kMostDesignRows = 30;
 
 std::string cells_of(const std::vector<std::string>& texts, const char* kind = "") {
   return joined(texts, "", [&](const std::string& text) { return tag("td", text, kind); });
 }
 
-std::string and_more(const Phrasing& p, std::size_t all) {
-  return all > kMostRows
-             ? tag("p", p.say("And {} more.", "그 밖에 {}개.", grouped(all - kMostRows)), "note")
+std::string and_more(const Phrasing& p, std::size_t all, std::size_t shown = kMostRows) {
+  return all > shown
+             ? tag("p", p.say("And {} more.", "그 밖에 {}개.", grouped(all - shown)), "note")
              : "";
 }
 
@@ -102,8 +103,8 @@ std::string design_row_html(const Phrasing& p, const Candidate& d) {
     if (o.measure == "unavailability" && o.years_met) figures.back() = odds_in_table(*o.years_met);
   }
   return tag("tr",
-             tag("td", capital(p.name(d)), "name") + cells_of(figures, "n") +
-                 tag("td", reason_of_design(p, d), "reason"),
+             tag("td", capital(p.is_decided() ? p.rival(d) : p.name(d)), "name") +
+                 cells_of(figures, "n") + tag("td", reason_of_design(p, d), "reason"),
              &d == p.lead() && p.is_decided() ? "pick" : "");
 }
 
@@ -213,10 +214,10 @@ std::string designs_html(const Phrasing& p) {
       table_html({"", say("To buy", "구매"), say("To run", "운영"), say("To repair", "수리"),
                   say("Lost", "손실"), say("In all", "합계"), say("Down a year", "연간 중단"),
                   say("Good years of 100", "지키는 해(100 중)"), say("Reason", "이유")},
-                 joined(first_of(all, kMostRows), "",
+                 joined(first_of(all, kMostDesignRows), "",
                         [&](const Candidate* d) { return design_row_html(p, *d); }),
                  1, 8) +
-      and_more(p, all.size());
+      and_more(p, all.size(), kMostDesignRows);
   if (p.lead() == nullptr) return out;
   return out +
          tag("p",

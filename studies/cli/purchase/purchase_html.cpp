@@ -12,13 +12,17 @@ namespace {
 
 // All rules are for `.sheet`, so that a sheet may stand in another page.
 constexpr const char* kSheetStyle = R"(
-.sheet{--ink:#1b2228;--soft:#56616b;--rule:#cdd4d9;--pick:#0b5573;--miss:#b4451c;box-sizing:border-box;
-width:210mm;min-height:296mm;margin:6mm auto;padding:14mm 15mm 11mm;background:#fff;color:var(--ink);
+.sheet{--ink:#1b2228;--soft:#56616b;--rule:#cdd4d9;--pick:#0b5573;--miss:#b4451c;
+box-sizing:border-box;
+width:210mm;min-height:296mm;margin:6mm auto;padding:14mm 15mm 11mm;background:#fff;
+color:var(--ink);
 display:flex;flex-direction:column;break-after:page;overflow-wrap:break-word;
-font:10.5pt/15.2pt Inter,"Segoe UI","Helvetica Neue",Arial,"Noto Sans KR","Noto Sans CJK KR","Malgun Gothic",sans-serif;
-font-variant-numeric:tabular-nums;-webkit-print-color-adjust:exact;print-color-adjust:exact;page:sheet;
+font:10.5pt/15.2pt Inter,"Segoe UI","Helvetica Neue",Arial,"Noto Sans KR","Noto Sans CJK KR",
+"Malgun Gothic",sans-serif;
+font-variant-numeric:tabular-nums;-webkit-print-color-adjust:exact;print-color-adjust:exact;
+page:sheet;
 -webkit-box-decoration-break:clone;box-decoration-break:clone}
-@page sheet{size:A4;margin:0}
+@page{size:A4}@page sheet{margin:0}
 .sheet:last-child{break-after:auto}.sheet:lang(ko){word-break:keep-all}
 .sheet p{margin:0 0 1.4mm}.sheet .for{font-size:8.6pt;line-height:11.6pt;color:var(--soft)}
 .sheet .ask{font-size:11.5pt;margin:0}.sheet .lead{font-size:11pt;line-height:15.4pt;margin:0}
@@ -35,7 +39,8 @@ border-top:.6mm solid var(--ink);border-bottom:.25mm solid var(--rule)}
 .sheet .two{display:grid;grid-template-columns:97mm 75mm;gap:8mm;margin-bottom:4mm}
 .sheet .dense{font-size:9.5pt;line-height:13.2pt}
 .sheet figure{margin:4.2mm 0 0;padding:0;border:0;background:none;max-width:75mm;break-inside:avoid}
-.sheet figcaption{font-size:8.6pt;line-height:11.4pt;font-weight:600;margin:0 0 .8mm;padding:0;color:var(--ink)}
+.sheet figcaption{font-size:8.6pt;line-height:11.4pt;font-weight:600;margin:0 0 .8mm;padding:0;
+color:var(--ink)}
 .sheet small{display:block;font-weight:400;font-size:7.7pt;line-height:10pt;color:var(--soft)}
 .sheet svg{display:block;width:100%;height:auto;overflow:visible}
 .sheet text{font-size:10.4px;fill:var(--ink)}.sheet text.soft{fill:var(--soft)}
@@ -43,15 +48,18 @@ border-top:.6mm solid var(--ink);border-bottom:.25mm solid var(--rule)}
 .sheet text.miss{fill:var(--miss);font-weight:400}
 .sheet .sign{margin-top:auto;border-top:.6mm solid var(--ink);padding-top:2.2mm;display:grid;
 grid-template-columns:1.35fr 1fr 1fr;gap:6mm;font-size:8.6pt;line-height:12pt}
-.sheet .sign i{display:inline-block;width:3mm;height:3mm;border:.3mm solid var(--ink);margin-right:1.6mm}
+.sheet .sign i{display:inline-block;width:3mm;height:3mm;border:.3mm solid var(--ink);
+margin-right:1.6mm}
 .sheet .sign u{display:inline-block;width:30mm;border-bottom:.25mm solid var(--ink)}
 .sheet .line{border-bottom:.25mm solid var(--ink);height:8mm;margin-bottom:.8mm}
 .sheet .foot{font-size:7.6pt;line-height:10pt;color:var(--soft);margin-top:auto;padding-top:3mm}
 .sheet .sign+.foot{margin-top:0}
-.sheet table{border-collapse:collapse;width:100%;font-size:8.5pt;line-height:11.2pt;margin:1.5mm 0 1mm}
+.sheet table{border-collapse:collapse;width:100%;font-size:8.5pt;line-height:11.2pt;
+margin:1.5mm 0 1mm}
 .sheet tr,.sheet .whole{break-inside:avoid}
 .sheet th,.sheet td{text-align:left;white-space:normal;font-size:inherit;padding:.8mm 2.5mm .8mm 0}
-.sheet th{font-weight:600;color:var(--soft);border-bottom:.3mm solid var(--ink);vertical-align:bottom}
+.sheet th{font-weight:600;color:var(--soft);border-bottom:.3mm solid var(--ink);
+vertical-align:bottom}
 .sheet td{border-bottom:.2mm solid var(--rule);vertical-align:top}
 .sheet .n{text-align:right}.sheet td.n,.sheet td.tight{white-space:nowrap}
 .sheet td.name{min-width:20mm}.sheet td.reason{min-width:30mm}
@@ -62,7 +70,8 @@ grid-template-columns:1.35fr 1fr 1fr;gap:6mm;font-size:8.6pt;line-height:12pt}
 @media print{.sheet{margin:0}}
 @media screen and (max-width:210mm){.sheet{width:auto;min-height:0;margin:0 0 2mm;padding:5mm}
 .sheet .two,.sheet .sign{display:block}.sheet .four{grid-template-columns:1fr 1fr}
-.sheet .four>div:nth-child(odd){padding-left:0;border-left:0}.sheet table{display:block;overflow-x:auto}}
+.sheet .four>div:nth-child(odd){padding-left:0;border-left:0}
+.sheet table{display:block;overflow-x:auto}}
 )";
 
 /// About how many lines the sections take in the column of text.
@@ -101,7 +110,7 @@ std::string reasons_html(const Phrasing& p, Drawings drawings) {
     return tag("div", column_of({what_it_rests_on(p)}) + tag("div", cost_against_downtime(p)),
                "two");
   }
-  const std::string column =
+  std::string column =
       p.is_decided() && !p.is_single()
           ? column_of({why_not_less(p), what_more_buys(p), what_remains(p), what_it_rests_on(p)})
           : column_of({what_takes_it_down(p), what_remains(p), what_it_rests_on(p)});

@@ -69,11 +69,9 @@ std::string doubts_text(const Study& study, const Purchase& purchase, const Pain
                                      : "no design meets the objectives");
     }
   }
-  if (doubted == 0) return {};
-  if (tried > 0) {
-    lines +=
-        lines.empty() ? "  no trial changes the choice\n" : "  no other trial changes the choice\n";
-  }
+  if (tried == 0) return {};
+  lines +=
+      lines.empty() ? "  no trial changes the choice\n" : "  no other trial changes the choice\n";
   return "\n" + paint.bold("How sure is the choice?") +
          paint.faint(
              fmt::format(" {} of {} tried, one at a time", tried, counted(doubted, "input"))) +
@@ -96,7 +94,8 @@ Json lifetime_json(const LifetimeCosts& c) {
 std::string purchase_text(const Study& study, const Purchase& purchase, const Paint& paint) {
   if (!purchase.chosen) return {};
   return lifetime_text(purchase, purchase.designs[*purchase.chosen], paint) +
-         break_even_text(study, purchase, paint) + doubts_text(study, purchase, paint);
+         (purchase.sure ? break_even_text(study, purchase, paint) : "") +
+         doubts_text(study, purchase, paint);
 }
 
 void add_purchase(const Purchase& purchase, Json& plan) {
