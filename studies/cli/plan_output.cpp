@@ -108,6 +108,14 @@ std::string allowed_overload(const PlannedDesign& d) {
   return {};
 }
 
+/// Also where another objective has put the design out first.
+bool misses_availability(const PlannedDesign& d) {
+  return d.missed == "unavailability" ||
+         std::ranges::any_of(d.objectives, [](const JudgedObjective& o) {
+           return o.measure == "unavailability" && o.mean && o.mean->low > o.limit;
+         });
+}
+
 /// Why a design is not the answer, in a few words.
 std::string reason_of(const PlannedDesign& d, const PlanResult& result) {
   const std::string overload = allowed_overload(d);
@@ -116,7 +124,7 @@ std::string reason_of(const PlannedDesign& d, const PlanResult& result) {
       return "meets them" + (overload.empty() ? "" : ", " + overload);
     case nines::Verdict::misses:
       if (!d.problem.empty()) return "does not work: " + d.problem;
-      return d.too_small && d.missed == "unavailability" ? load_text(*d.too_small) : miss_text(d);
+      return d.too_small && misses_availability(d) ? load_text(*d.too_small) : miss_text(d);
     case nines::Verdict::costs_more: {
       const double more = d.dearer_by.value_or(0.0);
       if (more >= std::max(result.cost_tolerance, 1e-9 * std::fabs(d.cost_per_year))) {

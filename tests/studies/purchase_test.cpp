@@ -354,6 +354,19 @@ TEST_F(PlanCommand, WritesAReportButNotOverItsInputs) {
   EXPECT_EQ(test::nines("plan " + study + " --report " + folder / "base.yaml").code, 2);
 }
 
+TEST_F(PlanCommand, CallsADesignTooSmallWhicheverObjectivePutsItOut) {
+  std::ofstream(folder / "base.yaml") << R"(nines: 1
+components:
+  users: {kind: client}
+  web-[1..3]: {kind: node, capacity: 10/s, failures: {f: {mttf: 1y, mttr: 1d}}, cost: {buy: 9 EUR}}
+groups: {web: {policy: active_active, members: web-*}}
+services: {shop: {from: users, through: web, workload: {reads: 25/s}}}
+objectives: {availability: 99.9 %, rto: 1h}
+)";
+  std::ofstream(study) << "nines-study: 1\ntopology: base.yaml\n";
+  EXPECT_TRUE(says(test::nines("plan " + study).out, "too small once one server is down"));
+}
+
 TEST_F(PlanCommand, KeepsItsStoreApartFromThoseOfStudies) {
   const std::string store = " --store " + folder / "a.db";
   const std::string first = test::nines("plan " + study + " --json" + store).out;
