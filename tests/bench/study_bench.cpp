@@ -103,7 +103,7 @@ int plan(const std::string& folder) {
       const auto design = designs.get(d);
       ExactQuestion question;
       question.horizon_s = study.campaign.horizon_s;
-      question.interchangeable = interchangeable(design->topology, *design->system);
+      question.interchangeable = interchangeable(*design->topology, *design->system);
       const Exact exact = solve(*design->system, question);
       const CompiledCosts& costs = design->system->costs;
       truth.push_back({exact.services[0].horizon->unavailability,
