@@ -86,7 +86,8 @@ fuzz() {
 timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
 # What simulates millions of runs, what is killed on its way, what goes by the clock.
 timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
-  reference_tests solver_tests models_tests studies_tests survival_tests gui_tests nines_driven report_tests nines_bench nines_gui_bench
+  reference_tests solver_tests models_tests studies_tests purchase_tests survival_tests gui_tests nines_driven report_tests
+  nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
 timed "statistics, survival, lessons, benchmarks, installation" suite build/release \
   -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|clock'

@@ -29,7 +29,8 @@ PlanForm::PlanForm(Document& document)
   Caption* const varies = add_caption(*column, TypeSize::room, Weight::bold);
   column->addLayout(factors_);
   adding_->setObjectName("add-factor");
-  adding_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+  adding_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  adding_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   column->addWidget(adding_);
   column->addSpacing(2 * kSpace);
   Caption* const meets = add_caption(*column, TypeSize::room, Weight::bold);

@@ -40,6 +40,7 @@ PlanPage::PlanPage(Document& document)
   texts_.set([this] {
     poster_->setAccessibleName(tr("Plan"));
     designs_->setAccessibleName(tr("Design whose figures are shown"));
+    designs_->setMaximumWidth(scaled(280));
     keep_->setText(tr("Save as a study…"));
     draw_->setText(tr("Draw it"));
     report_->setText(tr("Report…"));
@@ -96,8 +97,7 @@ QLayout* PlanPage::make_bar() {
   start_ = make_button(ButtonRole::outline, "start-plan");
   designs_ = new QComboBox;
   designs_->setObjectName("planned-designs");
-  designs_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-  designs_->setMinimumContentsLength(20);
+  designs_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   draw_ = make_button(ButtonRole::usual, "draw-design");
   report_ = make_button(ButtonRole::usual, "plan-report");
   row->addWidget(start_);

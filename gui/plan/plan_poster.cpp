@@ -177,11 +177,12 @@ void add_figures(Poster& poster, double y, const Phrasing& p, const Candidate& d
                         design.fitness == Fitness::misses ? &Theme::bad : &Theme::faint};
   y = poster.write(standing_of(p, design), ink, {0, y}, poster.width()).bottom() + kSpace;
   if (!design.has_figures()) return;
-  const std::array figures{
+  std::vector figures{
       std::pair(Planning::tr("To pay now"), p.price(design.costs.now)),
       std::pair(Planning::tr("Paid in %1").arg(plain(p.lifetime())), p.money(design.costs.paid())),
-      std::pair(Planning::tr("With what is lost"), p.money(design.costs.all)),
       std::pair(Planning::tr("Down in an average year"), p.time(design.down_s))};
+  if (p.has_losses())
+    figures.emplace_back(Planning::tr("With what is lost"), p.money(design.costs.all));
   const std::size_t across = poster.width() < 640 ? 2 : figures.size();
   const double width = poster.width() / static_cast<double>(across);
   for (std::size_t i = 0; i < figures.size(); ++i) {
