@@ -172,6 +172,7 @@ Purchase purchase_of_run(std::shared_ptr<const CompiledDesign> design, Estimates
 void defend(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work) {
   compare_candidates(purchase, work);
   follow_years(purchase, work);
+  plan_first_year(purchase, loaded, work);
   try_doubts(purchase, loaded, work);
 }
 

@@ -127,6 +127,8 @@ struct Purchase {
   /// Designs that become the cheapest first as the price of downtime falls, and as it rises.
   std::optional<std::size_t> wins_below;
   std::optional<std::size_t> wins_above;
+  /// The choice if the first year were all. None: it is the same, or not known, or no load grows.
+  std::optional<std::size_t> of_first_year;
   std::optional<LongOutages> long_outages;  ///< of the lead
   std::vector<Assumption> assumptions;
 
@@ -158,12 +160,13 @@ Purchase purchase_of(CompiledDesigns& designs, const PlanResult& result);
 /// Of one design that was simulated without a plan.
 Purchase purchase_of_run(std::shared_ptr<const CompiledDesign> design, Estimates estimates,
                          std::uint64_t runs);
-/// All three steps below.
+/// All steps below.
 void defend(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work);
 /// Simulates the lead and the designs nearest to it again, all with the same failures.
 void compare_candidates(Purchase& purchase, const PurchaseWork& work);
 /// Finds how each year of the lead and the runner-up turns out.
 void follow_years(Purchase& purchase, const PurchaseWork& work);
+void plan_first_year(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work);
 /// Plans again with one input shifted at a time, loads first and inputs with a source last.
 void try_doubts(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work);
 

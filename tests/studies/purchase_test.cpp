@@ -208,6 +208,8 @@ TEST(Purchase, ForAGrowingLoadFollowsTheBinomialSumYearByYear) {
   EXPECT_TRUE(
       says(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
   EXPECT_TRUE(says(text, "From month 39 on"));
+  // 42 guests after a year: five hosts carry them, and a sixth stands in.
+  EXPECT_TRUE(says(text, "first day for three years. For the first year alone 6 hosts would do"));
   EXPECT_TRUE(says(text, "failure of any one of the 7 in hosts"));
   EXPECT_TRUE(says(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
 }
@@ -269,6 +271,95 @@ costs: {lifetime: 4y}
   expect_about(next_day.failed_requests, 72 * hours);
   expect_about(next_day.all, 2000 + 100 * hours);
   EXPECT_TRUE(says(words_of(purchase), "lost by downtime and failed requests"));
+}
+
+TEST(Purchase, OfServersAtOneOfTwoSitesCostsWhatTheBinomialSumGives) {
+  const Purchase purchase = bought(R"(factors:
+  servers: {count: "web-[1..3]", values: [3, 4, 5]}
+  site:
+    choices:
+      town: {}
+      campus: {domains.room: {failures: {power: {mttf: 4y, mttr: 2h}}, cost: {run: 9000 EUR/y}}}
+)" + kFewRuns,
+                                   R"(domains:
+  room: {failures: {power: {mttf: 1y, mttr: 2h}}, cost: {run: 5000 EUR/y}}
+components:
+  users: {kind: client}
+  web-[1..3]:
+    kind: node
+    domain: room
+    capacity: 50/s
+    failures: {board: {mttf: 1y, mttr: 20h}}
+    cost: {buy: 2500 EUR, repair: 200 EUR}
+groups: {web: {policy: active_active, members: web-*}}
+services: {shop: {from: users, through: web, workload: {reads: 140/s}, downtime_cost: 900 EUR/h}}
+objectives: {availability: 99.9 %}
+costs: {lifetime: 5y}
+)");
+  ASSERT_EQ(purchase.chosen, 2U);  // four in town
+  const double down = 20 / (8760.0 + 20);
+  const double three_of_four = std::pow(1 - down, 4) + 4 * down * std::pow(1 - down, 3);
+  const double hours = 5 * 8760 * (1 - three_of_four * 8760 / 8762);
+  const LifetimeCosts& costs = purchase.designs[2].costs;
+  expect_about(costs.downtime, 900 * hours);
+  expect_about(costs.all, 4 * 2500 + 5 * 5000 + 4 * 5 * 200 * (1 - down) + 900 * hours);
+}
+
+TEST(Purchase, RentsForOneSaleWhatItWouldHaveToOwnAllYear) {
+  const Purchase purchase = bought(R"(factors:
+  where:
+    choices:
+      own: {}
+      rented:
+        types.server.cost: {run: 0.5 USD/h}
+        groups.web.scaling: {least: 2, target: 50 %, start: 1min, every: 1min, down_after: 1min,
+                             up_tolerance: 0 %}
+)" + kFewRuns,
+                                   R"(types: {server: {capacity: 100/s, cost: {buy: 8000 USD}}}
+components:
+  users: {kind: client}
+  web-[1..9]: {kind: node, type: server}
+groups: {web: {policy: active_active, members: web-*}}
+services:
+  shop:
+    from: users
+    through: web
+    workload: {reads: 88/s}
+    surges: {sale: {when: {at: 5000h}, load: 500 %, lasts: 100h}}
+objectives: {availability: 99.9 %}
+costs: {lifetime: 4y}
+)");
+  ASSERT_EQ(purchase.chosen, 1U);
+  EXPECT_NEAR(purchase.designs[0].costs.paid(), 9 * 8000, 1e-6);
+  // Two all year, seven more for the sale; they come and go within a quarter of an hour.
+  EXPECT_NEAR(purchase.designs[1].costs.paid(), 4 * 0.5 * (2 * 8760 + 7 * 100), 4 * 0.5 * 7 / 4);
+}
+
+TEST(Purchase, OfAnArrayLosesDataAsItsBirthDeathChainSays) {
+  const Purchase purchase = bought(R"(factors: {level: {path: groups.array.level, values: [5, 6]}}
+objectives: {data_losses_per_year: 0.2}
+)" + kFewRuns,
+                                   R"(components:
+  users: {kind: client}
+  disk-[1..8]:
+    kind: volume
+    failures: {dead: {mttf: 5000h, time_to_repair: 1s, destroys_data: true}}
+    cost: {buy: 300 USD}
+groups:
+  array: {policy: raid, level: 5, members: disk-*, rebuild: exponential(mean=100h), restore: 1h}
+services: {data: {from: users, through: array}}
+costs: {lifetime: 20y}
+)");
+  ASSERT_EQ(purchase.chosen, 1U);
+  // Mean hours from j disks lost to j + 1 (Trivedi 2002, section 8.4).
+  double step_h = 0.0;
+  double to_loss_h = 0.0;
+  for (int lost = 0; lost <= 2; ++lost) {
+    step_h = (1 + lost / 100.0 * step_h) * 5000 / (8 - lost);
+    to_loss_h += step_h;
+  }
+  const GroupEstimates& array = purchase.designs[1].planned.estimates.groups.at(0);
+  expect_about(array.losses.value_or(LossEstimates{}).data_losses_per_year, 8760 / to_loss_h);
 }
 
 TEST(Purchase, MayAddAPartThatTheTopologyLacks) {

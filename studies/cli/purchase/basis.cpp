@@ -174,6 +174,14 @@ std::string span_of_time(const Phrasing& p) {
   }
   const bool all_at_once = lead.costs.buy > 0 && lead.compiled->system->costs.purchases.empty();
   if (!p.is_decided() || !all_at_once || !load_grows(*lead.compiled->topology)) return {};
+  if (const Candidate* const first = p.at(purchase.of_first_year)) {
+    return p.say(
+        "The load grows, and all is bought on the first day for {}. For the first year alone {} "
+        "would do; buying in stages was not compared.",
+        "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 {}(으)로 충분합니다. "
+        "나누어 사는 안은 비교하지 않았습니다.",
+        p.lifetime(), p.name(*first));
+  }
   return p.say("All parts of this design are paid on the first day, though the load comes later.",
                "부하는 나중에 늘지만, 이 안은 모든 부분을 첫날에 삽니다.");
 }
