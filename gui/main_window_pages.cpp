@@ -1,6 +1,7 @@
 // What the main window is made of, and how its parts tell each other of changes.
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QMenu>
 #include <QStatusBar>
 #include <QTabBar>
 #include <QToolButton>

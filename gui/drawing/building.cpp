@@ -83,17 +83,6 @@ bool set_domains(DocumentEdit& edit, const std::string& part, const Names& domai
   return edit.set(path, domains.size() == 1 ? yaml_text(domains[0], true) : yaml_list(domains));
 }
 
-std::string in_one_line(const Node& node) {
-  if (node.kind == Node::Kind::sequence) return "[" + joined(node.items, ", ", in_one_line) + "]";
-  if (node.kind != Node::Kind::map) return yaml_text(node.text, true);
-  return "{" +
-         joined(node.entries, ", ",
-                [](const MapEntry& e) {
-                  return yaml_text(e.key.text, true) + ": " + in_one_line(e.value);
-                }) +
-         "}";
-}
-
 /// The twin gets a link or stream like each one that its model has, unless a pattern gives it one.
 bool copy_connections(DocumentEdit& edit, const Topology& before, const std::string& part,
                       const std::string& twin) {

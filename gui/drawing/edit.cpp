@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "engine/base/lists.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines {
@@ -508,6 +509,17 @@ std::string yaml_text(std::string_view text, bool in_flow) {
     }
   }
   return out + "\"";
+}
+
+std::string in_one_line(const Node& node) {
+  if (node.kind == Node::Kind::sequence) return "[" + joined(node.items, ", ", in_one_line) + "]";
+  if (node.kind != Node::Kind::map) return yaml_text(node.text, true);
+  return "{" +
+         joined(node.entries, ", ",
+                [](const MapEntry& e) {
+                  return yaml_text(e.key.text, true) + ": " + in_one_line(e.value);
+                }) +
+         "}";
 }
 
 std::string yaml_list(const std::vector<std::string>& items) {

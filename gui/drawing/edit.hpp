@@ -73,5 +73,6 @@ class DocumentEdit {
 std::string yaml_text(std::string_view text, bool in_flow);
 /// A list in one line: [web-1, "web-[2..4]"].
 std::string yaml_list(const std::vector<std::string>& items);
+std::string in_one_line(const Node& node);
 
 }  // namespace nines

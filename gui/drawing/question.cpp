@@ -9,6 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "gui/drawing/alternatives.hpp"
+#include "gui/drawing/edit.hpp"
 #include "topologies/document/names.hpp"
 #include "topologies/document/resolved.hpp"
 
@@ -32,27 +33,6 @@ std::vector<std::string> values_in(const std::string& text) {
   for (std::string& value : values) value.erase(value.find_last_not_of(' ') + 1);
   std::erase(values, "");
   return values;
-}
-
-std::string list_of(const std::vector<std::string>& values) {
-  return "[" + joined(values, ", ", [](const std::string& v) { return in_quotes(v); }) + "]";
-}
-
-std::string in_one_line(const Node& node) {
-  switch (node.kind) {
-    case Node::Kind::null:
-      return "null";
-    case Node::Kind::scalar:
-      return in_quotes(node.text);
-    case Node::Kind::sequence:
-      return "[" + joined(node.items, ", ", in_one_line) + "]";
-    case Node::Kind::map:
-      break;
-  }
-  const auto entry = [](const MapEntry& e) {
-    return in_quotes(e.key.text) + ": " + in_one_line(e.value);
-  };
-  return "{" + joined(node.entries, ", ", entry) + "}";
 }
 
 /// What a choice says so that `from` becomes `to`, which has all that `from` has.
@@ -123,7 +103,7 @@ std::string factor_of(const Loaded& design, const Variable& variable,
   const std::string head = "  " + in_quotes(variable.name) + ":";
   if (variable.kind == Variable::Kind::input) {
     return fmt::format("{} {{path: {}, values: {}}}\n", head, in_quotes(variable.path),
-                       list_of(values));
+                       yaml_list(values));
   }
   const Topology& topology = *design.topology;
   const auto group = std::ranges::find(topology.groups, variable.name, &TopologyGroup::name);
@@ -131,7 +111,7 @@ std::string factor_of(const Loaded& design, const Variable& variable,
     throw std::invalid_argument(fmt::format("no group is called '{}'", variable.name));
   const std::vector<std::string> members = members_of(topology, *group);
   if (const std::string range = range_of(design, members); !range.empty())
-    return fmt::format("{} {{count: {}, values: {}}}\n", head, in_quotes(range), list_of(values));
+    return fmt::format("{} {{count: {}, values: {}}}\n", head, in_quotes(range), yaml_list(values));
   std::string text = head + "\n    choices:\n";
   for (const std::string& value : values) text += choice_of(design, variable.name, members, value);
   return text;

@@ -164,6 +164,16 @@ TEST(Purchase, OfOneDesignSaysWhetherItMeetsItsObjective) {
            "Misses 99.999999 %: down "));
 }
 
+TEST(Purchase, NamesTheLimitOfAnObjectiveInServiceHours) {
+  const Purchase purchase = bought(
+      kFeeds + kFewRuns,
+      rack("1", "objectives: {availability: 99.95 %, service_hours: {hours: 09:00-17:00}}\n"));
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(says(text, "availability in service hours (at least 99.95 %)"));
+  EXPECT_TRUE(says(text, "Hours outside the service hours cost as much."));
+  EXPECT_FALSE(says(words_of(purchase, Language::korean), "service hours"));
+}
+
 TEST(Purchase, EscapesWhatUsersWrite) {
   const Purchase purchase = bought(
       "title: <script>a</script>\nfactors: {<script>: {choices: {<script> b: {domains.feed-b: "

@@ -20,13 +20,21 @@ std::string big_figure(const std::string& above, const std::string& figure,
                         tag("span", below));
 }
 
+/// Rounded to three digits, a total with small losses could be less than the payments beside it.
+std::string total_of(const Phrasing& p, const LifetimeCosts& c) {
+  const bool is_nearly_exact = c.all.high - c.all.low < 1e-3 * c.all.value;
+  if (!is_nearly_exact || c.lost() > 0.005 * c.paid()) return p.money(c.all);
+  const double last = std::pow(10.0, std::floor(std::log10(c.all.value)) - 3.0);
+  return p.price(std::ceil(c.all.value / last - 1e-6) * last);
+}
+
 std::string four_figures(const Phrasing& p, const Candidate& design) {
   const Wording& say = p.say;
   const LifetimeCosts& c = design.costs;
   const std::string down = big_figure(
       say("Down in an average year", "연평균 중단"), p.time(design.down_s),
       p.purchase.allowance_s ? say("allowed: {}", "허용: {}", p.exact_time(*p.purchase.allowance_s))
-                             : say("no limit is set", "허용치 없음"));
+                             : say("no limit on this figure", "이 수치는 허용치 없음"));
   if (p.purchase.currency.empty()) return tag("div", down, "four");
   const double later = c.buy - c.now;
   const std::string when = later >= 0.5 ? say("and {} later", "이후 {} 추가", p.money(later))
@@ -45,7 +53,7 @@ std::string four_figures(const Phrasing& p, const Candidate& design) {
               say("To pay each year", "해마다 낼 돈"), is_fixed ? p.price(yearly) : p.money(yearly),
               p.purchase.years_differ && !is_fixed ? say("{}, on average", "{}(평균)", what_for)
                                                    : what_for) +
-          big_figure(capital(say("{} in all", "{} 합계", p.lifetime())), p.money(c.all),
+          big_figure(capital(say("{} in all", "{} 합계", p.lifetime())), total_of(p, c),
                      p.has_losses() ? say("{} of it lost by {}", "그중 {1} 손실 {0}", p.money(lost),
                                           p.losses())
                                     : say("downtime has no price here", "중단 손실은 넣지 않음")) +
@@ -73,7 +81,8 @@ std::vector<std::string> objectives_met(const Phrasing& p, const Candidate& desi
   }
   std::vector<std::string> others;
   for (const JudgedObjective& o : design.planned.objectives) {
-    if (!is_of_downtime(o) || !p.purchase.allowance_s) others.push_back(p.measure(o.measure));
+    if (!is_of_downtime(o) || !p.purchase.allowance_s)
+      others.push_back(p.measure(o.measure) + " (" + p.limit(o) + ")");
   }
   if (!others.empty()) {
     sentences.push_back(

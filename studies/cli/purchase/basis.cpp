@@ -115,6 +115,10 @@ std::string price_of_downtime(const Phrasing& p) {
   if (!(price > 0)) return {};
   std::string text = say("An hour down costs {}, day and night.",
                          "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.price(price));
+  if (std::ranges::count(p.purchase.asked.bounds, kInServiceHours, &Bound::measure) > 0) {
+    text += say(" Hours outside the service hours cost as much.",
+                " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
+  }
   if (!p.is_decided()) return text;
   for (const Candidate* const rival : {p.at(p.purchase.wins_below), p.at(p.purchase.wins_above)}) {
     if (rival == nullptr || !rival->break_even || std::isinf(rival->break_even->high)) continue;

@@ -16,9 +16,7 @@ std::string cells_of(const std::vector<std::string>& texts, const char* kind = "
 }
 
 std::string and_more(const Phrasing& p, std::size_t all, std::size_t shown = kMostRows) {
-  return all > shown
-             ? tag("p", p.say("And {} more.", "그 밖에 {}개.", grouped(all - shown)), "note")
-             : "";
+  return all > shown ? tag("p", p.say("And {} more.", "그 밖에 {}개.", grouped(all - shown))) : "";
 }
 
 template <class Format>
@@ -113,12 +111,9 @@ std::string objectives_html(const Phrasing& p, const Candidate& lead) {
   std::string rows;
   for (const JudgedObjective& o : lead.planned.objectives) {
     const double half = o.mean ? 0.5 * (o.mean->high - o.mean->low) : 0.0;
-    const std::string limit = p.amount(o.measure, o.limit, 1e-6 * o.limit);
     const auto amount = [&](double x) { return p.amount(o.measure, std::max(0.0, x), half); };
     rows += tag("tr", tag("td", capital(p.measure(o.measure))) +
-                          cells_of({o.at_least ? say("at least {}", "{} 이상", limit)
-                                               : say("at most {}", "{} 이하", limit),
-                                    o.mean ? with_interval(*o.mean, amount) : "–",
+                          cells_of({p.limit(o), o.mean ? with_interval(*o.mean, amount) : "–",
                                     o.years_met ? p.odds(*o.years_met) : "–"},
                                    "n"));
   }
@@ -153,10 +148,15 @@ std::string parts_of_cost_html(const Phrasing& p, const Candidate& lead) {
   }
   return tag("h2", say("Costs in {}: {}", "{} 비용: {}", p.lifetime(), p.name(lead))) +
          table_html(heads, tag("tr", cells_of(cells, "n")), 0, heads.size()) +
-         (years.empty() ? ""
-                        : table_html({say("Year", "연도"), say("To pay", "낼 돈"),
-                                      say("Lost", "손실"), say("Down", "중단")},
-                                     years, 1, 4));
+         (years.empty()
+              ? ""
+              : table_html({say("Year", "연도"), say("To pay", "낼 돈"), say("Lost", "손실"),
+                            say("Down", "중단")},
+                           years, 1, 4) +
+                    tag("p", say("The years are those of other runs: their losses need not "
+                                 "add up to the figure above.",
+                                 "연도별 수치는 별도의 실행에서 얻었으므로 손실의 합이 위 "
+                                 "수치와 다를 수 있습니다.")));
 }
 
 }  // namespace
@@ -189,8 +189,7 @@ std::string assumptions_html(const Phrasing& p) {
           say("Each value was changed alone, in all designs that have it. The downtime is that of "
               "{}.",
               "값은 한 번에 하나씩, 그 값을 쓰는 모든 안에서 바꾸었습니다. 중단 시간의 기준: {}.",
-              p.name(*p.lead())),
-          "note") +
+              p.name(*p.lead()))) +
       tag("h2", say("What was left out", "넣지 않은 것"));
   for (const auto& [words, sentence] : left_out(p))
     out += tag("p", tag("b", capital(words) + ".") + " " + sentence);
@@ -228,8 +227,7 @@ std::string designs_html(const Phrasing& p) {
                  "범위({}). "
                  "가정의 오류는 들어 있지 않습니다.",
                  safe(p.purchase.currency), p.lifetime(),
-                 tied(say.target(p.lead()->compiled->campaign.confidence))),
-             "note") +
+                 tied(say.target(p.lead()->compiled->campaign.confidence)))) +
          parts_of_cost_html(p, *p.lead()) + objectives_html(p, *p.lead()) +
          (p.is_single() ? "" : downtime_by_cause(p));
 }

@@ -182,6 +182,7 @@ std::string Phrasing::measure(const std::string& key) const {
       {"request_availability", {"share of requests served", "요청 성공률"}},
       {"requests", {"share of requests served", "요청 성공률"}},
       {"availability", {"availability", "가용성"}},
+      {kInServiceHours, {"availability in service hours", "서비스 시간 중 가용성"}},
       {"rto_s", {"longest interruption", "최장 중단 시간(RTO)"}},
       {"rpo_writes", {"largest loss of writes", "최대 쓰기 유실(RPO)"}},
       {"rpo_s", {"oldest write lost", "최대 유실 시간(RPO)"}}};
@@ -193,6 +194,12 @@ std::string Phrasing::amount(const std::string& key, double value, double half) 
   if (key == "unavailability") return exact_time(value * kYear_s);
   if (key.ends_with("_s")) return exact_time(value);
   return tied(key == "rpo_writes" ? number(value) : amount_of(key, value, half));
+}
+
+std::string Phrasing::limit(const JudgedObjective& o) const {
+  std::string value = amount(o.measure, o.limit, 1e-6 * o.limit);
+  if (value.ends_with('%')) value = tied(say.target(o.limit));
+  return o.at_least ? say("at least {}", "{} 이상", value) : say("at most {}", "{} 이하", value);
 }
 
 bool Phrasing::is_nothing(const Candidate& design) const {

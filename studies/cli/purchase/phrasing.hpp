@@ -10,6 +10,8 @@
 
 namespace nines::cli::sheet {
 
+inline constexpr const char* kInServiceHours = "availability_in_service_hours";
+
 /// A text of a user as HTML.
 std::string safe(const std::string& text);
 /// With a capital letter first.
@@ -62,6 +64,8 @@ class Phrasing {
   std::string target() const;
   /// "outages a year".
   std::string measure(const std::string& key) const;
+  /// "at least 99.95 %".
+  std::string limit(const JudgedObjective& objective) const;
   /// A value of the measure of an objective.
   std::string amount(const std::string& key, double value, double half) const;
 
