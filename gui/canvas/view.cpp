@@ -91,9 +91,8 @@ void CanvasView::remove_selected() {
   if (read_only_) return;
   const std::vector<std::string> names = selected();
   if (names.empty()) return;
-  const QString what = names.size() == 1
-                           ? tr("Delete %1").arg(plain_name(names[0]))
-                           : tr("Delete %n thing(s)", nullptr, static_cast<int>(names.size()));
+  const QString what = names.size() == 1 ? tr("Delete %1").arg(plain_name(names[0]))
+                                         : tr("Delete %1 things").arg(names.size());
   document_.change(what, [&](DocumentEdit& edit) { return remove(edit, names); });
 }
 

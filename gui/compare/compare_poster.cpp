@@ -137,8 +137,7 @@ QStringList differences_in_words(const ShownDesign& first, const ShownDesign& ot
                         .arg(names, text(a.key), text(a.after), text(a.before)));
   }
   if (all.size() > most) {
-    lines << Comparing::tr("%n more value(s) differ.", nullptr,
-                           static_cast<int>(all.size() - most));
+    lines << Comparing::tr("Other values that differ: %1.").arg(all.size() - most);
   }
   if (all.empty()) {
     const bool is_same = first.drawn.topology->input_hash == other.drawn.topology->input_hash;

@@ -42,7 +42,7 @@ PlanForm::PlanForm(Document& document)
   texts_.set([=, this] {
     varies->setText(tr("What may vary"));
     meets->setText(tr("What a design must meet"));
-    adding_->setAccessibleName(tr("Vary something else…"));
+    adding_->setAccessibleName(tr("Vary something else"));
     // Rows have their words from when they were made.
     const Question asked = question();
     remove_factors([](const Row&) { return true; });
@@ -118,7 +118,7 @@ void PlanForm::remove_factors(const std::function<bool(const Row&)>& goes) {
 
 void PlanForm::offer() {
   adding_->clear();
-  adding_->addItem(tr("Vary something else…"));
+  adding_->addItem(tr("Vary something else"));
   for (unsigned i = 0; i < variables_.size(); ++i) {
     const auto is_it = [&](const Row& row) { return is_same(row.variable, variables_[i]); };
     if (std::ranges::none_of(rows_, is_it)) adding_->addItem(title_of(variables_[i]), i);

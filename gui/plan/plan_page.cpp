@@ -35,7 +35,7 @@ PlanPage::PlanPage(Document& document)
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(0, 0, 0, 0);
   row->setSpacing(0);
-  row->addWidget(make_side());
+  row->addWidget(make_side(), 100);  // as wide as it may be
   row->addLayout(right, 1);
   texts_.set([this] {
     poster_->setAccessibleName(tr("Plan"));
@@ -88,7 +88,7 @@ QWidget* PlanPage::make_side() {
   scroll->setWidgetResizable(true);
   scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   scroll->setWidget(side);
-  texts_.set([scroll] { scroll->setFixedWidth(scaled(288)); });
+  texts_.set([scroll] { scroll->setMaximumWidth(scaled(288)); });
   return scroll;
 }
 

@@ -262,7 +262,7 @@ void ResultsPage::save_all(QWidget* over) {
         save_chart(chart, theme_of(palette()), folder + "/" + text(chart.key) + ending);
       }
     }
-    Q_EMIT say(tr("Saved %n chart(s).", nullptr, static_cast<int>(all.size())));
+    Q_EMIT say(tr("Charts saved: %1.").arg(all.size()));
   } catch (const std::exception& error) {
     QMessageBox::warning(over, tr("Save charts"), text(error.what()));
   }

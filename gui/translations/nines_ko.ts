@@ -338,12 +338,6 @@
         <source>%1: %2 %3 instead of %4.</source>
         <translation>%1: %2 값 %4 대신 %3.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n more value(s) differ.</source>
-        <translation>
-            <numerusform>그 밖에 값 %n개가 다릅니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Now a single point of failure: %1.</source>
         <translation>새로 생긴 단일 장애점: %1.</translation>
@@ -405,6 +399,10 @@
     <message>
         <source>The parts have the same values, but are arranged or used otherwise.</source>
         <translation>구성 요소의 값은 같지만 배치나 용도가 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Other values that differ: %1.</source>
+        <translation>그 밖에 다른 값: %1개</translation>
     </message>
 </context>
 <context>
@@ -1423,12 +1421,6 @@
         <source>Delete %1</source>
         <translation>%1 삭제</translation>
     </message>
-    <message numerus="yes">
-        <source>Delete %n thing(s)</source>
-        <translation>
-            <numerusform>%n개 삭제</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Paste</source>
         <translation>붙여넣기</translation>
@@ -1528,6 +1520,10 @@
     <message>
         <source>%1 would have no member left.</source>
         <translation>%1 그룹에 구성원이 남지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Delete %1 things</source>
+        <translation>%1개 삭제</translation>
     </message>
 </context>
 <context>
@@ -2703,8 +2699,8 @@
         <translation>충족해야 할 목표</translation>
     </message>
     <message>
-        <source>Vary something else…</source>
-        <translation>다른 항목 추가…</translation>
+        <source>Vary something else</source>
+        <translation>다른 항목 추가</translation>
     </message>
     <message>
         <source>for example %1</source>
@@ -3142,12 +3138,6 @@
         <source>Folder for charts and data</source>
         <translation>차트와 데이터를 저장할 폴더</translation>
     </message>
-    <message numerus="yes">
-        <source>Saved %n chart(s).</source>
-        <translation>
-            <numerusform>차트 %n개를 저장했습니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Save charts</source>
         <translation>차트 저장</translation>
@@ -3203,6 +3193,10 @@
     <message>
         <source>Saved %1.</source>
         <translation>저장했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Charts saved: %1.</source>
+        <translation>차트 %1개를 저장했습니다.</translation>
     </message>
 </context>
 <context>
@@ -3448,12 +3442,6 @@
         <source>No single point of failure.</source>
         <translation>단일 장애점이 없습니다.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n single point(s) of failure.</source>
-        <translation>
-            <numerusform>단일 장애점 %n개.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 nines, if failovers took no time.</source>
         <translation>장애 조치에 시간이 들지 않는다면 %1 나인입니다.</translation>
@@ -3469,6 +3457,10 @@
     <message>
         <source>SPOF</source>
         <translation>SPOF</translation>
+    </message>
+    <message>
+        <source>Single points of failure: %1.</source>
+        <translation>단일 장애점: %1개</translation>
     </message>
 </context>
 <context>

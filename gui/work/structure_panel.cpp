@@ -183,9 +183,9 @@ void StructurePanel::show_found() {
     }
   }
   cuts_->resizeColumnsToContents();
-  QString note = s->single_points.empty() ? tr("No single point of failure.")
-                                          : tr("%n single point(s) of failure.", nullptr,
-                                               static_cast<int>(s->single_points.size()));
+  QString note = s->single_points.empty()
+                     ? tr("No single point of failure.")
+                     : tr("Single points of failure: %1.").arg(s->single_points.size());
   if (probable && s->exact() && s->unavailability_low > 0) {
     note += "  " + tr("%1 nines, if failovers took no time.")
                        .arg(-std::log10(s->unavailability_low), 0, 'f', 2);

@@ -335,7 +335,7 @@ TEST_F(Draw, TheFirstWindowBeginsSomething) {
   EXPECT_EQ(document().path(), path);
   EXPECT_FALSE(start.isVisible());
   for (const auto& [begin, page] :
-       {std::pair("begin-page-lessons", 3), std::pair("begin-new", 0)}) {
+       {std::pair("begin-page-lessons", 4), std::pair("begin-new", 0)}) {
     w.show_start();
     start.findChild<QAbstractButton*>(begin)->click();
     EXPECT_FALSE(start.isVisible()) << begin;

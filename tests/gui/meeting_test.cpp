@@ -61,7 +61,7 @@ TEST_F(Meeting, HasItsDesignAndItsAnswerAfterFiveDragsAndTwoClicks) {
   // The rack with two of the three web servers is down for 4 h in 3 years: 3.82 nines.
   EXPECT_NEAR(w.results().answer().estimates().nines.value, 3.82, 0.05);
   EXPECT_TRUE(says(w.results(), "Main cause: failure of rack-1."));
-  EXPECT_TRUE(w.results().poster().words().contains("Up 99.9 %"));
+  EXPECT_TRUE(w.results().poster().words().contains("Goal: Up 99.9 %"));
 }
 
 TEST_F(Meeting, HearsWhatIfWeHadOneDatabaseAfterTwoClicks) {

@@ -113,10 +113,12 @@ TEST_F(Planning, SavesAStudyThatTheCommandLineAnswersAlike) {
   page().save_report(file("window.html"));
   page().save_study(file("buy.yaml"));
   EXPECT_THROW(page().save_study(file("shop.yaml")), std::runtime_error);
-  ASSERT_EQ(QProcess::execute(text(nines::test::nines_program()),
-                              {"plan", file("buy.yaml"), "--quiet", "--language", "en", "--report",
-                               file("command.html")}),
-            0);
+  QProcess nines;
+  nines.start(
+      text(nines::test::nines_program()),
+      {"plan", file("buy.yaml"), "--quiet", "--language", "en", "--report", file("command.html")});
+  ASSERT_TRUE(nines.waitForFinished(300'000));
+  ASSERT_EQ(nines.exitCode(), 0);
   const auto first_page = [&](const char* name) {
     return QString::fromUtf8(bytes(file(name))).section("</section>", 0, 0);
   };

@@ -124,6 +124,7 @@ TEST_F(Robust, ShortcutsAreThereAndUnique) {
 
 TEST_F(Robust, ChangesItsLook) {
   window().open_library("web-shop");
+  settle();
   const QImage light = window().grab().toImage();
   window().action("dark")->trigger();
   QTest::qWait(50);
