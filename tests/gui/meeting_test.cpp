@@ -1,5 +1,6 @@
 // A design is drawn, run, shown and questioned, as in a meeting.
 #include <QContextMenuEvent>
+#include <QMenu>
 #include <QPdfWriter>
 #include <QProcess>
 #include <QScreen>

@@ -1,6 +1,7 @@
 #include "tests/gui/screens.hpp"
 
 #include <QFile>
+#include <QMenu>
 #include <QMessageBox>
 #include <QTest>
 

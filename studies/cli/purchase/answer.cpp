@@ -101,8 +101,9 @@ void add_bad_years(const Phrasing& p, const Candidate& design,
   if (!purchase.allowance_s || design.years.empty()) return;
   const PurchaseYear& worst = design.years[worst_year(p)];
   const double length_y = purchase.horizon_s / kYear_s / static_cast<double>(design.years.size());
+  const bool differ = purchase.years_differ && design.years.size() > 1;
   const auto bad = static_cast<std::size_t>(std::ranges::count_if(design.years, [&](const auto& y) {
-    return purchase.years_differ && y.down_s.low > *purchase.allowance_s * length_y;
+    return differ && y.down_s.low > *purchase.allowance_s * length_y;
   }));
   if (bad == 1) {
     sentences.push_back(p.say("Year {} alone misses it: {} down.",
@@ -112,7 +113,7 @@ void add_bad_years(const Phrasing& p, const Candidate& design,
     sentences.push_back(p.say("Year {} misses it with {} down, and {} more.",
                               "다만 {}년 차(중단 {})와 다른 {}개 연도는 목표를 넘습니다.",
                               p.small(worst_year(p) + 1), p.time(worst.down_s), p.small(bad - 1)));
-  } else if (worst.odds && worst.odds->above.low > 0.1 && !purchase.years_differ) {
+  } else if (worst.odds && worst.odds->above.low > 0.1 && !differ) {
     sentences.push_back(p.say("{} of 100 years are worse than that.",
                               "그보다 나쁜 해는 100년 중 {}입니다.",
                               capital(p.odds(worst.odds->above))));
