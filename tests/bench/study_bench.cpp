@@ -258,7 +258,7 @@ int store() {
 }  // namespace
 }  // namespace nines
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) try {
   const std::string what = argc > 1 ? argv[1] : "";
   if (what == "plan") return nines::plan(nines::test::source_path("tests/bench"));
   if (what == "luck") return nines::luck();
@@ -266,4 +266,7 @@ int main(int argc, char** argv) {
   if (what == "store") return nines::store();
   std::fprintf(stderr, "usage: nines_study_bench plan | luck | threads | store\n");
   return 2;
+} catch (const std::exception& error) {
+  std::fprintf(stderr, "nines_study_bench: %s\n", error.what());
+  return 1;
 }
