@@ -35,7 +35,7 @@ void expect_share(const std::string& text, const char* key, double of_service, d
   const FigureEstimate& exactly = figure(exact.services[0].figures, key);
   EXPECT_NEAR(exactly.estimate.value, of_service, 1e-9);
   for (const auto& [component, share] : exactly.parts) EXPECT_NEAR(share.value, of_one, 1e-9);
-  Campaign campaign = steady_runs(effort<std::uint64_t>(1'920, 5'120));
+  Campaign campaign = steady_runs(5'120);
   campaign.confidence = 0.9999;
   const Answer a = ask(text, campaign);
   expect_holds(figure(a.service().figures, key).estimate, of_service, 0.1);
