@@ -326,8 +326,8 @@ void MainWindow::commit() {
 
 bool MainWindow::is_busy() const {
   return results_->job().state() != RunJob::State::idle || results_->drawing().is_busy() ||
-         compare_->running() || plan_->running() || results_->is_reporting() ||
-         structure_->running() || found_.is_busy() || start_->is_busy();
+         compare_->running() || plan_->running() || playback_->is_seeking() ||
+         results_->is_reporting() || structure_->running() || found_.is_busy() || start_->is_busy();
 }
 
 void MainWindow::run() {

@@ -32,6 +32,7 @@ class PlaybackPanel final : public QWidget {
   bool begin();
   void end();
   bool active() const { return playback_ != nullptr; }
+  bool is_seeking() const { return seeker_.running(); }
   Playback* playback() { return playback_.get(); }
   std::uint32_t run() const { return static_cast<std::uint32_t>(run_->value()); }
 

@@ -18,7 +18,8 @@ constexpr const char* kPictureStyle = R"(<style>
 }
 .drawing text { fill: var(--ink); } .drawing .name { font-weight: 700; font-size: 16px; }
 .drawing rect, .drawing polyline { stroke: var(--edge); fill: none; }
-.drawing .place { fill: var(--place); stroke: none; } .drawing .inner { fill: var(--card); stroke: none; }
+.drawing .place { fill: var(--place); stroke: none; }
+.drawing .inner { fill: var(--card); stroke: none; }
 .drawing .s0 rect { fill: var(--card); } .drawing .s1 rect { fill: var(--share1); }
 .drawing .s2 rect { fill: var(--share2); } .drawing .s3 rect { fill: var(--share3); }
 .drawing .s2 text { fill: var(--on2); } .drawing .s3 text { fill: var(--on3); }
@@ -114,10 +115,10 @@ std::string picture_svg(const Report& report, Language language, std::size_t ser
     out += "\n";
   }
   const double width = table.box.width + kNotes;
-  return fmt::format(
-             R"(<svg class="drawing" viewBox="{} -4 {} {}" style="max-width: {}px; margin: auto" role="img" aria-label="{}">)",
-             table.box.x - 4, width, table.box.height + 8, width,
-             say("What takes it down", "중단 원인")) +
+  return fmt::format(R"(<svg class="drawing" viewBox="{} -4 {} {}" )"
+                     R"(style="max-width: {}px; margin: auto" role="img" aria-label="{}">)",
+                     table.box.x - 4, width, table.box.height + 8, width,
+                     say("What takes it down", "중단 원인")) +
          kPictureStyle + out + "</svg>\n";
 }
 
