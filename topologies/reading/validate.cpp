@@ -392,7 +392,7 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
           "write spares: 2 and resupply: 30d");
     }
     if (s.has("cost") && !s.says("spares")) {
-      diagnostics.no_effect(s.record("cost"), "spare", "the crew has no 'spares'", "leave it out");
+      diagnostics.no_effect(s.record("cost"), "spare", "the crew has no 'spares'", "");
     }
     const bool queues = !s.has("discipline") || discipline_of(s) == Discipline::fcfs ||
                         discipline_of(s) == Discipline::priority;
