@@ -20,7 +20,7 @@ class ComparePage final : public QWidget {
  public:
   explicit ComparePage(Document& document, QWidget* parent = nullptr);
 
-  /// One of the designs; the first is the one that the others are compared with.
+  /// Adds a design. The first design is the baseline of the comparison.
   void add(const QString& name, PreparedPtr topology);
   void add_file(const QString& path);
   void add_current();

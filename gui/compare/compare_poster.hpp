@@ -15,7 +15,7 @@ struct ShownDesign {
   const ComparedDesign* figures = nullptr;  ///< none: it has not been compared yet
 };
 
-/// The first design is the one that the others are compared with. `note`: below the sentence.
+/// The first design is the baseline of the comparison. `note`: below the sentence.
 void compose_comparison(Poster& poster, const std::vector<ShownDesign>& designs,
                         const QString& note);
 

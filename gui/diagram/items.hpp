@@ -14,7 +14,7 @@ namespace nines::gui {
 
 /// What is shown of a thing besides its name: never by colour alone.
 struct Mark {
-  /// A stack shows the last one that any of its parts has.
+  /// A stack shows the last of these states that any of its parts has.
   enum class Look : unsigned char {
     plain,
     absent,  ///< it does not exist now

@@ -83,7 +83,7 @@ bool set_domains(DocumentEdit& edit, const std::string& part, const Names& domai
   return edit.set(path, domains.size() == 1 ? yaml_text(domains[0], true) : yaml_list(domains));
 }
 
-/// The twin gets a link or stream like each one that its model has, unless a pattern gives it one.
+/// Copies each link and stream of `part` to `twin`, unless a pattern already connects the twin.
 bool copy_connections(DocumentEdit& edit, const Topology& before, const std::string& part,
                       const std::string& twin) {
   const Topology now = topology_of(edit);

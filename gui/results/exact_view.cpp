@@ -36,7 +36,7 @@ ExactView::ExactView(Document& document, const Answer& simulated)
     note_->setText(tr("Not solved: %1").arg(told(utf8(why))));
   });
   connect(&document_, &Document::changed, this, [this] {
-    // The answer would be about another topology than the one that is looked at.
+    // The answer would not be about the topology on the screen.
     solver_.cancel();
     exact_.reset();
     show_exact();

@@ -20,7 +20,7 @@ const char* word_of(nines::Verdict verdict) {
   return kWords.at(static_cast<std::size_t>(verdict));
 }
 
-/// Its value is the one that the table has: see PlannedDesign::dearer_by.
+/// The cost of a design as the table shows it: see PlannedDesign::dearer_by.
 Estimate cost_of(const PlannedDesign& d) {
   const Estimate cost = d.estimates.costs ? d.estimates.costs->all : Estimate{0.0, 0.0, 0.0};
   return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
