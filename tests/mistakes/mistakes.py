@@ -44,10 +44,11 @@ SUITES = {
     "models_tests": "-Generated*:Textbook*:*SimulationAndChainAgree*:HealthCheckLaw*", "exact_tests": "-Diagram*",
     "topologies_tests": "*", "study_tests": "-Docs*",
     "studies_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
-    "cli_tests": "*", "playback_tests": "*", "drawing_tests": "*", "gui_tests": "-Running*:EventLoop*:Program*",
+    "cli_tests": "*", "lesson_tests": "*", "playback_tests": "*", "drawing_tests": "*", "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95
 LONGEST_S = 60.0  # for a test of which it is not known how long it takes
+QUICK_S = 8.0  # tests with a longer limit find out which mistake they have met only after all others
 NOTICED = COPY / "noticed.json"  # by title: what noticed it the last time
 WHOLE = "all of"  # a script of tests/figures, of which the parts may not show what the whole does
 
@@ -207,7 +208,9 @@ def looked(look: Look, numbers: set[int]) -> tuple[bool, set[int]]:
         process.start()
         process.join(look.limit_s)
         if process.is_alive():
-            os.killpg(process.pid, signal.SIGKILL)
+            with contextlib.suppress(ProcessLookupError):  # it has no group yet, or none any more
+                os.killpg(process.pid, signal.SIGKILL)
+            process.kill()
         process.join()
         reached = pathlib.Path(folder, "reached")
         return process.exitcode == 0, set(map(int, reached.read_text().split())) if reached.exists() else set()
@@ -249,6 +252,7 @@ class Search:
         self.beside = {number: function for function in functions for number in function}
         self.noticed: dict[str, str] = json.loads(NOTICED.read_text()) if NOTICED.exists() else {}
         self.lock = threading.Lock()
+        self.patient = False
 
     def alone(self, look: Look, number: int) -> None:
         if not works(look) or looked(look, {number})[0]:
@@ -267,6 +271,8 @@ class Search:
                 return numbers & set().union(*(self.beside[number] for number in reached)) - reached
             if not works(look) or not reached:
                 break
+            if look.limit_s > QUICK_S and not self.patient:
+                return numbers
             number = suspect(look, reached)
             self.alone(look, number)
             numbers.remove(number)
@@ -280,7 +286,9 @@ class Search:
         while to_see and self.left:
             print(f"{len(self.left)} mistakes are left, {len(to_see)} tests look", flush=True)
             rest = zip(to_see, pool.map(self.together, to_see, to_see.values()))
-            to_see = {look: numbers for look, numbers in rest if numbers}
+            to_see = dict(sorted(((look, numbers) for look, numbers in rest if numbers),
+                                 key=lambda one: one[0].limit_s if one[0].works else 0.0))
+            self.patient = True
 
 
 def main() -> int:
