@@ -17,6 +17,19 @@
 namespace nines {
 namespace {
 
+/// yaml-cpp 0.7 ends a plain text within {…} or […] at a question mark, though YAML 1.2 (7.3.3)
+/// does not. It reads this byte in its place, which UTF-8 does not have.
+constexpr char kForQuestionMark = '\xFF';
+
+std::string without_question_marks(std::string text) {
+  constexpr std::size_t kTellEncoding = 4;  // the first bytes, to the library
+  for (std::size_t at = kTellEncoding; (at = text.find('?', at)) != std::string::npos; ++at) {
+    if (std::string_view(" \t\r\n[{,").find(text[at - 1]) == std::string_view::npos)
+      text[at] = kForQuestionMark;
+  }
+  return text;
+}
+
 /// Thrown to stop the parser where going on makes no sense.
 struct GaveUp {
   Diagnostic why;
@@ -85,8 +98,9 @@ class TreeBuilder final : public YAML::EventHandler {
     Node node;
     node.kind = Node::Kind::scalar;
     node.text = value;
+    std::ranges::replace(node.text, kForQuestionMark, '?');
     node.quoted = tag == "!";
-    node.place = scalar_place(mark, value, node.quoted);
+    node.place = scalar_place(mark, node.text, node.quoted);
     last_ = {node.place, node.quoted, expects_key(),
              stack_.empty() ? 0 : stack_.back().node.place.begin};
     if (const auto wrong = misread(source_, last_)) throw GaveUp{*wrong};
@@ -462,7 +476,7 @@ Node read_document(const Source& source, Diagnostics& diagnostics) {
   }
 
   std::optional<TreeBuilder> builder;
-  std::istringstream stream(text);
+  std::istringstream stream(without_question_marks(text));
   try {
     YAML::Parser parser(stream);
     return read_first(parser, builder, source, diagnostics);
