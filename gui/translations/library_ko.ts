@@ -1715,8 +1715,8 @@
    <translation>고장의 영향. crash: 프로세스가 종료되고 호스트가 연결을 거부합니다. hang: 연결은 받지만 응답하지 않습니다. silent: 호스트나 그 경로가 사라집니다. errors: 오류로 응답하고 클라이언트는 재시도하지 않습니다. 이 네 가지에서는 구성 요소가 중단되며, 감지되는 방식이 서로 다릅니다. mute: 요청은 계속 처리하지만 하트비트나 VRRP 광고가 끊깁니다.</translation>
   </message>
   <message>
-   <source>Share of the time for which the component would be up if it had this mode alone. With the time to repair it gives the mean of an exponential time to failure.</source>
-   <translation>이 고장 모드만 있을 때의 가용성. 이 값과 수리 시간으로 고장까지의 평균 시간(지수 분포)을 구합니다.</translation>
+   <source>Share of the time for which the component would be up if it had this mode alone. With the time to repair it gives the mean of an exponential time to failure. Without a time to repair, `mttr` is 1h: that sets the number and length of outages.</source>
+   <translation>이 고장 모드만 있을 때의 가용성. 이 값과 수리 시간으로 고장까지의 평균 시간(지수 분포)을 구합니다. 수리 시간이 없으면 `mttr`은 1h이며, 이 값이 장애 횟수와 지속 시간을 정합니다.</translation>
   </message>
   <message>
    <source>Services: what the topology is for.</source>

@@ -101,10 +101,11 @@ std::shared_ptr<const Record> make_failure_mode_record() {
       parameter("fit", Type::number,
                 "Number of failures in 1e9 hours of operation. The time to failure is exponential.")
           .above_zero();
-  Parameter availability =
-      quantity("availability", Dimension::fraction,
-               "Share of the time for which the component would be up if it had this mode alone. "
-               "With the time to repair it gives the mean of an exponential time to failure.");
+  Parameter availability = quantity(
+      "availability", Dimension::fraction,
+      "Share of the time for which the component would be up if it had this mode alone. "
+      "With the time to repair it gives the mean of an exponential time to failure. "
+      "Without a time to repair, `mttr` is 1h: that sets the number and length of outages.");
   availability.low_open = availability.high_open = true;
 
   auto record = std::make_shared<Record>();

@@ -81,6 +81,32 @@ void drop_none(Node& node) {
   for (auto& [key, value] : node.entries) drop_none(value);
 }
 
+/// A round figure. The availability is the same with any other; the number of outages is not.
+constexpr const char* kRepairBesideAvailability = "1h";
+
+/// A mode that states an availability and no time to repair.
+bool lacks_repair(const MapEntry& mode) {
+  const auto has = [&](const std::string& key) { return mode.value.find(key) != nullptr; };
+  return has("availability") &&
+         std::ranges::none_of(failure_mode_record()->exactly_one_of.back(), has);
+}
+
+bool lacks_repairs(const Node& component) {
+  const Node* const failures = component.find("failures");
+  return failures != nullptr && std::ranges::any_of(failures->entries, lacks_repair);
+}
+
+void add_usual_repairs(Node& component) {
+  for (auto& [key, failures] : component.entries) {
+    for (MapEntry& mode : failures.entries) {
+      if (key.text != "failures" || !lacks_repair(mode)) continue;
+      const Place place = mode.key.place;
+      mode.value.entries.push_back({{Node::Kind::scalar, "mttr", false, place},
+                                    {Node::Kind::scalar, kRepairBesideAvailability, false, place}});
+    }
+  }
+}
+
 Node with_inherited(const Node& type, const Node& types, int deep) {
   constexpr int kMostSteps = 100;  // they may lead in a circle
   const Node* const like = type.find("like");
@@ -165,13 +191,15 @@ Node Types::with_part(const Node& map) {
 ResolvedMap Types::component(const Node& key, const Node& value, const Kind* kind) {
   const Node* const type = value.find("type");
   const bool typed = type != nullptr && type->kind == Node::Kind::scalar;
-  const bool as_written = !typed && !has_none(value) && value.find("part") == nullptr;
+  const bool as_written =
+      !typed && !has_none(value) && value.find("part") == nullptr && !lacks_repairs(value);
   Node changed;
   if (!as_written) {
     changed = typed ? merged(resolved_type({type->text, type->place}, {}), value) : value;
     if (typed) erase_key(changed, "like");
     changed = with_part(changed);
     drop_none(changed);
+    add_usual_repairs(changed);
   }
   const Node& node = as_written ? value : changed;
   std::string what = fmt::format("{} '{}'", noun_of(kind), key.text);
@@ -190,6 +218,7 @@ void Types::check_unused() {
     if (used_types_.count(name) != 0) continue;
     Node resolved = with_part(resolved_type({name, type->key.place}, {}));
     drop_none(resolved);
+    add_usual_repairs(resolved);
     if (resolved.kind == Node::Kind::map) checker_.record(resolved, type_record(), "a type");
   }
 }
