@@ -70,7 +70,7 @@ struct Candidate {
   /// Price of an hour of downtime at which the design costs as much as the lead. None: there is no
   /// such price, or the runs do not tell.
   std::optional<Estimate> break_even = {};
-  std::vector<PurchaseYear> years = {};  ///< of the lead and the runner-up; empty: not known
+  std::vector<PurchaseYear> years = {};  ///< of the lead and its nearest rivals, or empty
 
   bool has_figures() const { return compiled != nullptr; }
 };

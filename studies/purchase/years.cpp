@@ -149,6 +149,15 @@ void follow_years(Purchase& purchase, const PurchaseWork& work) {
   if (!purchase.lead || is_stopped(work) || purchase.horizon_s < kYear_s - 1.0) return;
   purchase.long_outages = follow_design(purchase, purchase.designs[*purchase.lead], work);
   if (purchase.runner_up) follow_design(purchase, purchase.designs[*purchase.runner_up], work);
+  if (!purchase.years_differ || !purchase.chosen) return;
+  // The mean of the nearest design that is too small may hide one bad year.
+  Candidate* nearest = nullptr;
+  for (Candidate& design : purchase.designs) {
+    const bool is_cheaper = design.costs.paid() < purchase.designs[*purchase.lead].costs.paid();
+    if (!design.has_figures() || design.fitness != Fitness::misses || !is_cheaper) continue;
+    if (nearest == nullptr || design.down_s.value < nearest->down_s.value) nearest = &design;
+  }
+  if (nearest != nullptr) follow_design(purchase, *nearest, work);
 }
 
 }  // namespace nines

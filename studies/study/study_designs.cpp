@@ -9,6 +9,7 @@
 #include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"
 #include "topologies/loading/what_if.hpp"
+#include "topologies/loading/without.hpp"
 
 namespace nines {
 namespace {
@@ -47,6 +48,20 @@ std::vector<std::string> parts_taken_away(const std::vector<Change>& changes) {
     }
   }
   return names;
+}
+
+/// What a choice leaves without any use is not bought. A design that does not work without it
+/// either stays as it is, with its own errors.
+Loaded without_unused(Loaded design) {
+  const auto has_only_unused = [](const Loaded& loaded) {
+    return !loaded.topology && std::ranges::all_of(loaded.diagnostics, &Diagnostic::unused);
+  };
+  if (!has_only_unused(design)) return design;
+  Loaded less = design;
+  std::vector<std::string> gone;
+  while (has_only_unused(less) && drop_idle(less, gone))
+    less = load_topology(less.source, std::move(less.root), less.files);
+  return less.topology ? std::move(less) : std::move(design);
 }
 
 }  // namespace
@@ -103,10 +118,11 @@ void add_latin_hypercube(Study& study, std::size_t designs) {
 
 Loaded design_document(const Study& study, const Loaded& base, std::size_t design) {
   Loaded loaded = design_with_all_parts(study, base, design);
+  const std::vector<Change> changes = changes_of_design(study, design);
+  const std::vector<std::string> gone = parts_taken_away(changes);
+  if (gone.empty() && !changes.empty()) loaded = without_unused(std::move(loaded));
   if (study.shift) loaded = shifted(std::move(loaded), *study.shift);
-  return changed(std::move(loaded),
-                 {.set = {}, .without = parts_taken_away(changes_of_design(study, design))})
-      .loaded;
+  return changed(std::move(loaded), {.set = {}, .without = gone}).loaded;
 }
 
 Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design) {

@@ -117,6 +117,61 @@ TEST(Purchase, OfASecondFeedPaysFromThePriceThatArithmeticGives) {
   EXPECT_TRUE(says(words_of(purchase, Language::korean), "2년 동안 4,000유로 덜 내지만"));
 }
 
+TEST(Purchase, DoesNotPayForAFeedThatAChoiceLeavesUnused) {
+  const Purchase purchase =
+      bought("factors: {feeds: {choices: {one: {domains.rack.needs_any: [feed-a]}, two: {}}}}\n" +
+                 kFewRuns,
+             rack("40"));
+  ASSERT_EQ(purchase.chosen, 0U);
+  EXPECT_NEAR(purchase.designs[0].costs.paid(), 2000, 1e-6);
+}
+
+/// A practice needs power and a line. Its generator starts in 19 of 20 cuts, after 30 s.
+const std::string kPractice = R"(components:
+  staff: {kind: client}
+  grid: {kind: node, failures: {cut: {mttf: 0.5y, mttr: 3h}}}
+  diesel: {kind: node, failures: {dead: {time_to_failure: never, mttr: 6h}}, cost: {buy: 5000 USD}}
+  cable: {kind: node, failures: {cut: {mttf: 1y, mttr: 5h}}, cost: {run: 1000 USD/y}}
+  radio: {kind: node, failures: {cut: {mttf: 0.25y, mttr: 1h}}, cost: {run: 500 USD/y}}
+groups:
+  power: {policy: active_standby, members: [grid, diesel], fails_on_demand: 5 %, detection: perfect,
+          takeover: 30s, failback: automatic}
+  line: {policy: active_active, members: [cable, radio]}
+services: {files: {from: staff, through: line, needs: power, downtime_cost: 1000 USD/h}}
+objectives: {availability: 99.9 %}
+costs: {lifetime: 5y}
+)";
+
+TEST(Purchase, OfAGeneratorAndASecondLineCostsWhatTheirOutagesAddUpTo) {
+  const std::string factors =
+      "factors:\n  generator: {choices: {none: {components.diesel: none}, diesel: {}}}\n"
+      "  second line: {choices: {none: {components.radio: none}, radio: {}}}\n";
+  const Purchase purchase = bought(factors + kFewRuns, kPractice, 0);
+  ASSERT_EQ(purchase.chosen, 3U);
+  // A generator that does not start is repaired, or the grid returns: after 2 h on average.
+  const double with_generator_h = 2 * (30.0 / 3600 + 0.05 * 2);
+  // Alone in its group the grid takes over after each repair, and fails at that as often.
+  const double without_h = 2 * (3 + 30.0 / 3600) / 0.95;
+  const std::array down_h{without_h + 5, without_h, with_generator_h + 5, with_generator_h};
+  const std::array paid{5000.0, 7500.0, 10000.0, 12500.0};
+  for (std::size_t d = 0; d < paid.size(); ++d) {
+    EXPECT_NEAR(purchase.designs[d].costs.paid(), paid.at(d), 1e-6);
+    expect_about(purchase.designs[d].costs.all, paid.at(d) + 5 * 1000 * down_h.at(d));
+  }
+  EXPECT_TRUE(
+      says(words_of(purchase), "Second line radio alone: 5,000 USD less to pay in five years"));
+}
+
+TEST(Purchase, OfOneDesignSaysWhatWouldHelpMost) {
+  const std::string text = words_of(bought(
+      "factors: {all: {choices: {today: {components.diesel: none, components.radio: none}}}}\n" +
+          kFewRuns,
+      kPractice));
+  EXPECT_TRUE(
+      says(text, "Without failure of grid: down 5 h a year, within the allowance. That saves "));
+  EXPECT_TRUE(says(text, "Without failure of cable: down 6 h 20 min a year"));
+}
+
 TEST(Purchase, IsTheSameOnAnyNumberOfThreads) {
   const std::string study = kFeeds + "plan: {runs_at_most: 1280}\n";
   EXPECT_EQ(words_of(bought(study, rack("900"), 1)), words_of(bought(study, rack("900"), 3)));
@@ -218,6 +273,9 @@ TEST(Purchase, ForAGrowingLoadFollowsTheBinomialSumYearByYear) {
   EXPECT_TRUE(
       says(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
   EXPECT_TRUE(says(text, "From month 39 on"));
+  // Six hosts carry 60 guests, and there are more from month 32 on: five months.
+  EXPECT_TRUE(
+      std::regex_search(text, std::regex("6 hosts: .* overloaded for 15. days of year three")));
   // 42 guests after a year: five hosts carry them, and a sixth stands in.
   EXPECT_TRUE(says(text, "first day for three years. For the first year alone 6 hosts would do"));
   EXPECT_TRUE(says(text, "failure of any one of the 7 in hosts"));

@@ -69,9 +69,14 @@ std::string dearer_design(const Phrasing& p, const Candidate& design) {
   if (design.break_even && std::isfinite(design.break_even->high) &&
       p.purchase.price_of_hour == 0.0) {
     const Estimate& even = *design.break_even;
-    text += say(" That pays if an hour down costs more than {}.",
-                " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.",
-                is_wide(even) ? p.money(even.high) : p.money(even));
+    const std::string price = is_wide(even) ? p.money(even.high) : p.money(even);
+    text +=
+        p.has_losses()
+            ? say(" That pays if an hour down costs more than {} beyond the losses counted here.",
+                  " 여기서 계산한 손실 밖에 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.",
+                  price)
+            : say(" That pays if an hour down costs more than {}.",
+                  " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.", price);
   }
   return text;
 }

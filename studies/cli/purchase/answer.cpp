@@ -297,6 +297,17 @@ std::vector<std::string> missed_objectives(const Phrasing& p, const Candidate& d
 
 std::string down_a_year(const Phrasing& p, const Candidate& design) {
   const bool overloaded = design.planned.too_small && design.fitness == Fitness::misses;
+  double all_s = 0.0;
+  for (const PurchaseYear& year : design.years) all_s += year.down_s.value;
+  for (std::size_t y = 0; y < design.years.size() && design.years.size() > 1 && &design != p.lead();
+       ++y) {
+    if (!(design.years[y].down_s.value > 0.95 * all_s)) continue;
+    const std::string time = p.time(design.years[y].down_s);
+    return overloaded
+               ? p.say("overloaded for {} of year {}", "{1}년 차에 과부하 {0}", time,
+                       p.small(y + 1))
+               : p.say("down for {} of year {}", "{1}년 차에 중단 {0}", time, p.small(y + 1));
+  }
   return overloaded ? p.say("overloaded {} a year", "연간 과부하 {}", p.time(design.down_s))
                     : p.say("down {} a year", "연간 중단 {}", p.time(design.down_s));
 }

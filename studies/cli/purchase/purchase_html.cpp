@@ -113,7 +113,8 @@ std::string reasons_html(const Phrasing& p, Drawings drawings) {
   std::string column =
       p.is_decided() && !p.is_single()
           ? column_of({why_not_less(p), what_more_buys(p), what_remains(p), what_it_rests_on(p)})
-          : column_of({what_takes_it_down(p), what_remains(p), what_it_rests_on(p)});
+          : column_of(
+                {what_takes_it_down(p), what_would_help(p), what_remains(p), what_it_rests_on(p)});
   if (drawings == Drawings::without) return column;
   const std::string first = p.is_single() ? downtime_by_cause(p) : cost_against_downtime(p);
   return tag("div", column + tag("div", first + hundred_years(p) + cost_by_year(p)), "two");

@@ -55,7 +55,7 @@ std::string long_outages(const Phrasing& p, const LongOutages& seen) {
   }
   if (parts.empty()) return {};
   return say("One of more than {} comes {}.", "{} 넘는 중단이 생기는 빈도: {}.", limit,
-             joined(parts, say(", and ", ", ")));
+             joined(parts, say(", and ", "; ")));
 }
 
 /// The surge with which most of the downtime begins; empty: there is none.
@@ -210,6 +210,37 @@ Section what_takes_it_down(const Phrasing& p) {
   if (!alone.empty()) {
     section.paragraphs.push_back(
         p.say("Nothing stands in for {}.", "대신할 것이 없는 부분: {}.", p.say.names(alone)));
+  }
+  return section;
+}
+
+Section what_would_help(const Phrasing& p) {
+  const Wording& say = p.say;
+  Section section{say("What would help most", "가장 효과가 큰 개선"), {}, 1};
+  const std::vector<Cause> causes = causes_of_lead(p);
+  if (causes.size() < 2 || !p.is_single()) return section;
+  const Estimate& down_s = p.lead()->down_s;
+  const std::optional<double>& allowed_s = p.purchase.allowance_s;
+  const double per_s = p.purchase.price_of_hour.value_or(0.0) / 3600.0;
+  // Outages seldom overlap, so the other causes keep their downtime.
+  for (const auto& [words, share] : first_of(causes, 2)) {
+    if (share.value < 0.1) break;
+    const Estimate left_s{(1 - share.value) * down_s.value, (1 - share.high) * down_s.low,
+                          (1 - share.low) * down_s.high};
+    std::string text = tag("b", say("Without {}", "{} 제거", safe(words))) +
+                       say(": down {} a year", ": 연간 중단 {}", p.time(left_s));
+    if (allowed_s && p.lead()->fitness == Fitness::misses && left_s.high < *allowed_s)
+      text += say(", within the allowance", ", 허용치 이내");
+    if (per_s > 0) {
+      text += say(". That saves {} of losses a year", ". 연간 손실 {} 감소",
+                  p.money({per_s * share.value * down_s.value, per_s * share.low * down_s.low,
+                           per_s * share.high * down_s.high}));
+    }
+    section.paragraphs.push_back(text + ".");
+  }
+  if (!section.paragraphs.empty()) {
+    section.paragraphs.front() +=
+        say(" What that costs was not compared.", " 드는 비용은 비교하지 않았습니다.");
   }
   return section;
 }

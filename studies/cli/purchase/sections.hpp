@@ -37,6 +37,8 @@ Section what_more_buys(const Phrasing& p);
 /// Of the lead, largest first. The words are plain text.
 std::vector<Cause> causes_of_lead(const Phrasing& p);
 Section what_takes_it_down(const Phrasing& p);
+/// Of a single design: its downtime without each of its largest causes.
+Section what_would_help(const Phrasing& p);
 Section what_remains(const Phrasing& p);
 /// The load at the end against what the design carries; empty: the load does not grow.
 std::string load_against_capacity(const Phrasing& p, const Candidate& design);
