@@ -251,8 +251,9 @@ void add_two(Poster& poster, double y, const std::vector<ShownDesign>& two,
   y = below + 4;
   add_rules();
   y += 12;
+  const double height = std::min(kDrawingHeight, 0.6 * width);
   for (std::size_t i = 0; i < two.size(); ++i)
-    add_drawing(poster, {left_of(i), y, width, kDrawingHeight}, two[0], two[i]);
+    add_drawing(poster, {left_of(i), y, width, height}, two[0], two[i]);
   below = y;
   const QStringList lines =
       two.size() > 1
@@ -263,7 +264,7 @@ void add_two(Poster& poster, double y, const std::vector<ShownDesign>& two,
     below =
         poster.write(line, {TypeSize::room}, {left_of(two.size()), below}, width).bottom() + kSpace;
   }
-  y = std::max(below, y + kDrawingHeight + 12);
+  y = std::max(below, y + height + 12);
   const std::array services{service_in(two[0], service), service_in(two.back(), service)};
   if (two.size() < 2 || services[0] == nullptr || services[1] == nullptr) return;
   const auto add_words = [&](const QString& title, const auto& words_of, TypeSize size) {
@@ -314,6 +315,17 @@ void add_many(Poster& poster, double y, const std::vector<ShownDesign>& designs,
   for (const ShownDesign& design : designs) {
     if (const ServiceEstimates* const s = service_in(design, service))
       most = std::max(most, s->unavailability.value);
+  }
+  if (designs[0].figures != nullptr) {
+    const QString head =
+        Comparing::tr("%1, and the difference from the first design")
+            .arg(title_of(Compared::unavailability, designs[0].figures->estimates.per));
+    y = std::max(poster.write(head, kSmall, {width + kBetween, y}, width).bottom(),
+                 poster
+                     .write(Comparing::tr("What is different"), kSmall, {2 * (width + kBetween), y},
+                            width)
+                     .bottom()) +
+        4;
   }
   for (const ShownDesign& design : designs) {
     poster.rule({0, y}, poster.width());

@@ -153,10 +153,12 @@ void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
   };
   while (font.pixelSize() > 14 && width_in(font, words_.title) > box.width())
     font.setPixelSize(font.pixelSize() - 1);
-  const QFont small = font_of(TypeSize::note);
+  QFont small = readable_font(TypeSize::note, Weight::usual, zoom, at_left ? 17 : 14);
   const QString& note =
       kind_ == Kind::domain && !mark_.caption.isEmpty() ? mark_.caption : words_.note;
   const double room = box.width() - (at_left ? 0.0 : width_in(font, words_.title) + 16);
+  while (small.pixelSize() > 12 && width_in(small, note) > room)
+    small.setPixelSize(small.pixelSize() - 1);
   const bool has_note = zoom >= kNamesAlone && !note.isEmpty() && width_in(small, note) <= room;
   painter.setPen(color);
   painter.setFont(font);
@@ -165,7 +167,7 @@ void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
   if (!has_note) return;
   painter.setPen(theme_->faint);
   painter.setFont(small);
-  at_left ? paint_text(painter, box.translated(0, 12), note)
+  at_left ? paint_text(painter, box.translated(0, small.pixelSize()), note)
           : paint_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
 }
 

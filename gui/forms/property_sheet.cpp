@@ -213,8 +213,12 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   auto* split = new QSplitter(Qt::Vertical);
   split->addWidget(tree_);
   split->addWidget(below);
-  split->setStretchFactor(0, 1);
-  split->setSizes({4000, 1000});
+  // A text browser asks for all the room that it can get.
+  for (QWidget* widget : std::initializer_list<QWidget*>{tree_, below})
+    widget->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+  split->setStretchFactor(0, 3);
+  split->setStretchFactor(1, 1);
+  split->setSizes({3000, 1000});
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);

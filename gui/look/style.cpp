@@ -348,6 +348,8 @@ void tell_of_new_look(QWidget& window) {
   for (const QPointer<QWidget>& widget : all) {
     QEvent change(QEvent::FontChange);
     if (widget) QApplication::sendEvent(widget, &change);
+    QEvent restyle(QEvent::StyleChange);  // else it keeps its least size
+    if (qobject_cast<QComboBox*>(widget) != nullptr) QApplication::sendEvent(widget, &restyle);
   }
 }
 

@@ -138,7 +138,8 @@ ResultDrawing::ResultDrawing() {
 }
 
 void ResultDrawing::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
+      event->type() == QEvent::FontChange)
     diagram_.set_theme(theme_of(palette()));
   QWidget::changeEvent(event);
 }
