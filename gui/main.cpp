@@ -25,6 +25,18 @@ QString found(const QString& name) {
   return in_library.empty() ? name : QString::fromStdString(in_library);
 }
 
+/// Each path may be empty.
+void write_sheets(const QString& file, const QString& handout, const QString& notes) {
+  const nines::Lesson lesson = nines::read_lesson(file.toStdString());
+  const nines::cli::Language language = nines::cli::language_of(lesson);
+  QTranslator of_drawings;
+  if (language == nines::cli::Language::korean && of_drawings.load(":/translations/nines_ko"))
+    QApplication::installTranslator(&of_drawings);
+  const std::atomic<bool> never{false};
+  if (!handout.isEmpty()) save_sheet(lesson, nines::cli::handout_of(lesson, language), handout);
+  if (!notes.isEmpty()) save_sheet(lesson, nines::cli::notes_of(lesson, language, never), notes);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -33,14 +45,17 @@ int main(int argc, char** argv) {
   parser.setApplicationDescription(
       "Draw a topology, run it, watch it fail.\n\nExamples:\n  nines-gui web-shop\n"
       "  nines-gui --export shop.yaml --charts figures");
-  parser.addPositionalArgument("FILE", "A topology, or a name of the library.", "[FILE]");
+  parser.addPositionalArgument("FILE", "A topology, a name of the library, or a lesson.", "[FILE]");
   const QCommandLineOption help({"h", "help"}, "Shows this help.");
   const QCommandLineOption version({"v", "version"}, "Shows the version.");
   const QCommandLineOption figures(
       "export", "Simulates FILE and writes its charts, without a window.", "FILE");
   const QCommandLineOption charts("charts", "With --export: where to write them.", "DIR");
   const QCommandLineOption dark("dark", "With --export: for a dark ground.");
-  parser.addOptions({help, version, figures, charts, dark});
+  const QCommandLineOption handout(
+      "handout", "Writes the handout of the lesson FILE, as PDF or HTML.", "PAGE");
+  const QCommandLineOption notes("notes", "Writes its notes for the teacher.", "PAGE");
+  parser.addOptions({help, version, figures, charts, dark, handout, notes});
   QStringList arguments;
   for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
   if (!parser.parse(arguments)) {
@@ -59,11 +74,21 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "nines-gui: --export FILE and --charts DIR go together\n");
     return kWrongUsage;
   }
-  if (parser.isSet(figures)) {
+  const bool writes_sheets = parser.isSet(handout) || parser.isSet(notes);
+  if (writes_sheets && parser.positionalArguments().size() != 1) {
+    std::fprintf(stderr, "nines-gui: --handout and --notes need the file of a lesson\n");
+    return kWrongUsage;
+  }
+  if (parser.isSet(figures) || writes_sheets) {
     if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication app(argc, argv);
     QApplication::setStyle("Fusion");
     try {
+      if (writes_sheets) {
+        write_sheets(parser.positionalArguments().front(), parser.value(handout),
+                     parser.value(notes));
+      }
+      if (!parser.isSet(figures)) return 0;
       export_charts(found(parser.value(figures)), parser.value(charts),
                     parser.isSet(dark) ? dark_theme() : light_theme());
     } catch (const std::exception& error) {

@@ -83,6 +83,7 @@ MainWindow::MainWindow(const QString& settings_folder)
   scene_ = new CanvasScene(document_, this);
   make_pages();
   make_actions();
+  make_lesson_actions();
   make_menus();
   recovery_ = std::make_unique<Recovery>(document_, recovery_folder(settings_folder));
 
@@ -301,9 +302,7 @@ void MainWindow::show_tray(Tray tray) {
   tray_->setCurrentIndex(static_cast<int>(tray));
   if (tray_->isHidden()) {
     tray_->show();
-    if (is_narrow_) size_panels();
-    const int own = std::min(scaled(220), down_->height() / 2);
-    down_->setSizes({down_->height() - own, own});
+    size_panels();
   }
   if (outline_is_old_) show_outline();
   show_status();
@@ -327,7 +326,8 @@ void MainWindow::commit() {
 bool MainWindow::is_busy() const {
   return results_->job().state() != RunJob::State::idle || results_->drawing().is_busy() ||
          compare_->running() || plan_->running() || playback_->is_seeking() ||
-         results_->is_reporting() || structure_->running() || found_.is_busy() || start_->is_busy();
+         results_->is_reporting() || structure_->running() || found_.is_busy() ||
+         start_->is_busy() || flow_->is_checking() || notes_.running();
 }
 
 void MainWindow::run() {

@@ -23,6 +23,7 @@
 #include "gui/document/recovery.hpp"
 #include "gui/forms/brief_form.hpp"
 #include "gui/forms/property_sheet.hpp"
+#include "gui/lessons/last_page.hpp"
 #include "gui/lessons/lesson_flow.hpp"
 #include "gui/lessons/lessons_page.hpp"
 #include "gui/look/texts.hpp"
@@ -90,6 +91,7 @@ class MainWindow final : public QMainWindow {
   PlaybackPanel& playback() { return *playback_; }
   StructurePanel& structure() { return *structure_; }
   LessonsPage& lessons_page() { return *lessons_; }
+  LastPage& last_page() { return *last_page_; }
   LessonPanel& lesson() { return *lesson_; }
   StartPage& start_page() { return *start_; }
   NextStepBar& next_step_bar() { return *next_step_; }
@@ -134,7 +136,13 @@ class MainWindow final : public QMainWindow {
   void show_status();
   void show_problem(std::size_t problem);
   void connect_lessons();
+  void make_lesson_actions();
+  void save_of_lesson(const QString& title, const QString& ending, const QString& filter,
+                      const std::function<void(const Lesson&, const QString& path)>& write);
+  bool may_lose_homework();
   bool teach(const QString& path);
+  void tell_of_lesson(const QString& path, const QString& problems);
+  bool changes_figures() const;
   void show_problems();
   void show_outline();
   void show_title();
@@ -175,6 +183,8 @@ class MainWindow final : public QMainWindow {
   StructurePanel* structure_ = nullptr;
   LessonsPage* lessons_ = nullptr;
   LessonPanel* lesson_ = nullptr;
+  LastPage* last_page_ = nullptr;
+  Task notes_;
   LessonFlow* flow_ = nullptr;
   Palette* palette_ = nullptr;
   NextStepBar* next_step_ = nullptr;

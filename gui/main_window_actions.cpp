@@ -49,7 +49,8 @@ void MainWindow::make_actions() {
       [this] {
         if (!may_lose_changes()) return;
         const QString path = QFileDialog::getOpenFileName(
-            this, tr("Open a topology"), {}, tr("Topologies (*.yaml *.yml *.json);;All files (*)"));
+            this, tr("Open a topology or a lesson"), {},
+            tr("Topologies and lessons (*.yaml *.yml *.json);;All files (*)"));
         if (!path.isEmpty()) open(path);
       });
   add(
@@ -228,7 +229,7 @@ void MainWindow::make_actions() {
       "free", "", K("Ctrl+Shift+M"), [] { return tr("Place parts &freely"); },
       on_canvas(&CanvasView::place_freely));
   add(
-      "twin", "", K("Ctrl+T"), [] { return tr("&One more like this"); },
+      "twin", "", K("Ctrl+T"), [] { return tr("D&ouble this part"); },
       on_canvas(&CanvasView::add_twin_of_selected));
 
   // Looking.
@@ -363,6 +364,7 @@ void MainWindow::make_menus() {
   };
   QMenu* file = menu(nullptr, [] { return tr("&File"); }, {"new", "open", "import"});
   recent_ = menu(file, [] { return tr("Open &recent"); }, {});
+  menu(file, [] { return tr("&Lesson"); }, {"pack-lesson", "handout", "notes"});
   for (const char* name : {"save", "save-as", "save-canvas", "save-charts", "save-figures", "print",
                            "start", "quit"}) {
     if (QLatin1String(name) == "save-canvas" || QLatin1String(name) == "quit") file->addSeparator();

@@ -47,7 +47,7 @@ void MainWindow::start_new() {
 }
 
 bool MainWindow::open(const QString& path) {
-  if (is_lesson(path)) return teach(path);
+  if (is_lesson(utf8(path))) return teach(path);
   if (path.endsWith(".cfg")) return import_from(path);
   playback_->end();
   structure_->clear();
@@ -104,8 +104,7 @@ bool MainWindow::open_library(const QString& name) {
 }
 
 bool MainWindow::open_copy(const QString& path) {
-  // What a class has changed in a lesson goes with its step; its own work was asked about before.
-  if (!lesson_->active() && !may_lose_changes()) return false;
+  if (!may_lose_changes()) return false;
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) {
     say(path + ": " + file.errorString());
@@ -188,7 +187,7 @@ bool MainWindow::offer_recoveries() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!may_lose_changes()) {
+  if (!may_lose_homework() || !may_lose_changes()) {
     event->ignore();
     return;
   }

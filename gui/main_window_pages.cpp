@@ -12,6 +12,11 @@
 #include "gui/results/figures_table.hpp"
 
 namespace nines::gui {
+namespace {
+
+constexpr int kNarrowWindow = 950;
+
+}  // namespace
 
 QWidget* MainWindow::make_design_page() {
   view_ = new CanvasView(document_, *scene_);
@@ -61,18 +66,21 @@ QWidget* MainWindow::make_design_page() {
 /// Where the window is narrow for its text, the palette shows icons alone, and an open tray takes
 /// the room of the properties.
 void MainWindow::size_panels() {
-  is_narrow_ = width() < scaled(1000);
-  side_->setVisible(!presenting_ && (!is_narrow_ || tray_->isHidden()));
+  is_narrow_ = width() < scaled(kNarrowWindow);
+  side_->setVisible((!presenting_ || changes_figures()) && (!is_narrow_ || tray_->isHidden()));
   const int left = scaled(is_narrow_ ? Palette::kNarrow : 176);
   const int right = scaled(is_narrow_ ? 264 : 288);
   palette_->setMinimumWidth(scaled(Palette::kNarrow));
   across_->setSizes(
       {left, std::max(right, width() - left - (side_->isHidden() ? 0 : right)), right});
+  const int tray = std::min(scaled(200), down_->height() / 2);
+  down_->setSizes({down_->height() - tray, tray});
+  outer_->setSizes({2 * width() / 5, 3 * width() / 5});
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
   QMainWindow::resizeEvent(event);
-  if (is_narrow_ != (width() < scaled(1000))) size_panels();
+  if (is_narrow_ != (width() < scaled(kNarrowWindow))) size_panels();
 }
 
 QWidget* MainWindow::make_corner() {
@@ -143,7 +151,9 @@ void MainWindow::make_pages() {
   results_ = new ResultsPage(document_);
   compare_ = new ComparePage(document_);
   plan_ = new PlanPage(document_);
-  lessons_ = new LessonsPage;
+  lessons_ =
+      new LessonsPage(LessonShelf(QFileInfo(settings_.fileName()).dir().filePath("lessons")));
+  last_page_ = new LastPage;
   lesson_ = new LessonPanel;
   lesson_->hide();
   pages_ = new QTabWidget;
@@ -159,7 +169,7 @@ void MainWindow::make_pages() {
   start_ = new StartPage;
   room_ = new RoomView;
   front_ = new QStackedWidget;
-  for (QWidget* front : std::initializer_list<QWidget*>{outer_, start_, room_})
+  for (QWidget* front : std::initializer_list<QWidget*>{outer_, start_, room_, last_page_})
     front_->addWidget(front);
   setCentralWidget(front_);
   make_status_bar();
@@ -210,6 +220,7 @@ void MainWindow::connect_pages() {
   connect(palette_, &Palette::asked, this, [this](const QString& kind) { view_->add(kind); });
   connect(problems_, &QTableWidget::cellActivated, this,
           [this](int row) { show_problem(static_cast<std::size_t>(row)); });
+  connect(brief_, &BriefForm::twin_asked, view_, &CanvasView::add_twin_of_selected);
   connect(brief_, &BriefForm::what_if_asked, this, [this](const QString& thing, QPoint global) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds, and runs every test: ./scripts/test.sh [--long]
-# --long: with the whole sample of each test, all generated cases, the coverage of intervals, the
-# sanitizer of undefined behaviour, studies under the thread sanitizer, and a fuzzer.
+# --long: with the whole sample of each test, all generated cases, the coverage of intervals, studies,
+# commands and front end under sanitizers, the sanitizer of undefined behaviour, and a fuzzer.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 long=no
 for argument in "$@"; do
@@ -84,22 +84,22 @@ fuzz() {
 }
 
 timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
-# What simulates millions of runs, what is killed on its way, what goes by the clock.
 timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
-  reference_tests solver_tests models_tests studies_tests purchase_tests survival_tests gui_tests nines_driven report_tests
-  nines_bench nines_gui_bench
+  reference_tests solver_tests models_tests studies_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
+  drawing_tests tidy_tests playback_tests study_tests cli_tests nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
-timed "statistics, survival, lessons, benchmarks, installation" suite build/release \
-  -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|clock'
+timed "statistics, studies, commands, front end, installation" suite build/release \
+  -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'
 timed "the front end under an X server" one front_end_under_x
 if [ "$long" = yes ]; then timed "coverage of the intervals" suite build/release -L long; fi
-# All else, with sanitizers.
-watched=debug
-if [ "$long" = yes ]; then watched=undefined; fi
-timed "build: sanitizers" build $watched "nines nines-gui engine_tests blocks_tests topologies_tests
-  drawing_tests tidy_tests playback_tests study_tests cli_tests gui_tests" --preset $watched
-timed "engine, language, studies, commands, front end" suite build/$watched \
-  -L 'engine|topologies|tidy|studies|cli|gui' -LE clock
+# With sanitizers: the engine, which handles memory itself, and the reader, which meets any file.
+watched=debug programs="engine_tests blocks_tests topologies_tests" labels='engine|topologies'
+if [ "$long" = yes ]; then
+  watched=undefined labels+='|studies|cli|gui'
+  programs+=" nines nines-gui drawing_tests playback_tests study_tests cli_tests gui_tests"
+fi
+timed "build: sanitizers" build $watched "$programs" --preset $watched
+timed "engine and language with sanitizers" suite build/$watched -L "$labels" -LE clock
 if [ "$long" = yes ]; then
   timed "build: fuzzer" build fuzz reader_fuzz --preset fuzz
   timed "fuzzing the reader for ten minutes" one fuzz

@@ -47,15 +47,19 @@ if(pybind11_FOUND)
   install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER} COMPONENT python)
 endif()
 
-file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/purchase/*.cpp cli/summary/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
+add_library(nines_lesson STATIC ${sources})
+target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_quick)
+
+file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/lesson/*.cpp cli/purchase/*.cpp cli/summary/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_studies nines_table PRIVATE CLI11::CLI11 nines_quick)
+target_link_libraries(nines_cli PUBLIC nines_lesson nines_table PRIVATE CLI11::CLI11 nines_quick)
 
 add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli)
 install(TARGETS nines COMPONENT nines)
-install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
+install(DIRECTORY library lessons DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
 install(FILES study.schema.json DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
 
 # What the program says of itself, where shells and man look for it.

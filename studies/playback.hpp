@@ -38,6 +38,9 @@ std::optional<std::uint32_t> run_with_outage(const System& system, std::uint64_t
 /// components have the luck they had.
 class Playback {
  public:
+  /// When nothing follows a failure for so long, that was all.
+  static constexpr double kFollows_s = 3600.0;
+
   /// A view of one instant.
   struct Service {
     bool available = true;

@@ -115,6 +115,9 @@ nines_test(study_tests LABEL studies
   SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp studies/store_test.cpp typing.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 nines_test(purchase_tests LABEL reference SOURCES studies/purchase_test.cpp LIBRARIES nines_cli)
+nines_test(lesson_tests AT_ONCE LABEL reference
+  SOURCES studies/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
+add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival
@@ -164,20 +167,20 @@ if(NINES_GUI)
   # The window for the scripts of figures/varied.
   add_executable(nines_driven gui/driven.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
-  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp
+  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp gui/lesson_test.cpp
     gui/look_test.cpp gui/main.cpp gui/meeting_test.cpp gui/plan_test.cpp gui/robust_test.cpp
     gui/run_test.cpp gui/shown_test.cpp)
   target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   # One process for each file of tests: a window takes longer to start than most of them to run.
-  foreach(name Draw Running Play Lessons Robust Words Charts Program Korean Classroom Shown EventLoop
+  foreach(name Draw Running Play Teaching Robust Words Charts Program Korean Classroom Shown EventLoop
       Look Meeting Planning)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   endforeach()
   # These play in true time or simulate much, so not with sanitizers; the last measures time.
-  set_tests_properties(gui.Running gui.Look gui.Meeting gui.Planning PROPERTIES LABELS "gui;clock" COST 100)
+  set_tests_properties(gui.Running gui.Look gui.Meeting gui.Planning gui.Teaching PROPERTIES LABELS "gui;clock" COST 100)
   set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE)
 
   nines_test(report_tests LABEL reports SOURCES gui/report_test.cpp)

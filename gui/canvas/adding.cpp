@@ -158,13 +158,15 @@ void CanvasView::put_in_domain() {
 
 void CanvasView::add_twin_of_selected() {
   const std::vector<ComponentItem*> items = scene_.selected_components();
-  if (read_only_ || items.empty()) return;
-  const QString model = items.back()->name();
+  const QString model =
+      items.empty() ? scene_.selected_names().filter("domain:").value(0) : items.back()->name();
+  if (read_only_ || model.isEmpty() || (!items.empty() && items.back()->kind() == "client")) return;
   std::string twin;
   const auto add_it = [&](DocumentEdit& edit) {
     return !(twin = add_twin(edit, utf8(model))).empty();
   };
-  if (add_parts(tr("One more like %1").arg(model), add_it)) scene_.select({text(twin)});
+  if (add_parts(tr("One more like %1").arg(plain_name(utf8(model))), add_it))
+    scene_.select({text(twin)});
 }
 
 void CanvasView::settle_in_table(const ComponentItem& dragged, QPointF from) {

@@ -46,6 +46,8 @@ class Diagram : public QGraphicsScene {
   /// Shows something on top of the drawing: shares, states. It goes when that is made anew.
   void mark(const QString& name, const Mark& mark);
   void set_traffic(const QString& link, double share, const QString& text);
+  /// Writes their names on the links that can fail, and the domains that they are in.
+  void name_links();
   /// A figure and its words at the end of a row of the table.
   void add_note(std::size_t row, const QString& figure, const QString& words);
   /// A thick line between two components, with words on it.

@@ -160,7 +160,9 @@ void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
   painter.setFont(font_of(TypeSize::note));
   QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(words) + 4, 16);
   const bool is_level = std::abs(piece.dy()) < 8;
-  const bool fits = is_level ? piece.length() >= box.width() : std::abs(piece.dy()) > 60;
+  const bool is_name = traffic_ == 0 && mark_.caption.isEmpty();
+  const bool fits =
+      is_level ? piece.length() >= box.width() : std::abs(piece.dy()) > (is_name ? 24 : 60);
   if (words.isEmpty() || !fits || zoom_of(painter) < kNamesAlone ||
       (sign != Sign::none && !is_level))
     return;

@@ -3,6 +3,7 @@
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/look/poster.hpp"
+#include "gui/look/words.hpp"
 
 namespace nines::gui {
 namespace {
@@ -79,6 +80,17 @@ void Diagram::set_traffic(const QString& link, double share, const QString& traf
   for (auto at = begin; at != end; ++at) at->second->set_traffic(share, traffic);
 }
 
+void Diagram::name_links() {
+  const std::vector<TopologyComponent>& all = topology().components;
+  for (const TopologyComponent& link : all) {
+    if (!link.is(Part::link) || !link.settings || (link.failures().empty() && link.domains.empty()))
+      continue;
+    const QString domain =
+        link.domains.empty() ? "" : " (" + text(all[link.domains.front()].own_name()) + ")";
+    set_traffic(text(link.name), 0.0, text(link.name.substr(0, link.name.find('.'))) + domain);
+  }
+}
+
 void Diagram::add_marking(NoteItem* item, double z) {
   item->setZValue(z);
   addItem(item);
@@ -88,16 +100,22 @@ void Diagram::add_marking(NoteItem* item, double z) {
 
 void Diagram::add_note(std::size_t row, const QString& figure, const QString& words) {
   const QRectF its = rect_of(table_.rows.at(row).box);
-  const QRectF box(its.right(), its.center().y() - 40, kFigureWidth + 16 + kWordsWidth, 80);
-  const auto paint = [this, box, figure, words](QPainter& painter) {
+  // Large text leaves the drawing little room, and the notes would shrink with it.
+  const double larger = std::min(text_scale(), 1.75);
+  const QRectF box(its.right(), its.center().y() - 56, larger * (kFigureWidth + 16 + kWordsWidth),
+                   112);
+  const auto paint = [this, box, larger, figure, words](QPainter& painter) {
     Poster note(*theme_, box.width());
     const double height =
         Poster(*theme_, 0).write(words, {TypeSize::room}, {}, kWordsWidth).height();
-    note.write(figure, {TypeSize::heading, &Theme::text, Weight::bold, Qt::AlignRight},
-               {box.left(), box.center().y() - 14}, kFigureWidth);
-    note.write(words, {TypeSize::room}, {box.right() - kWordsWidth, box.center().y() - height / 2},
-               kWordsWidth);
+    note.write(figure, {TypeSize::heading, &Theme::text, Weight::bold, Qt::AlignRight}, {0, -14},
+               kFigureWidth);
+    note.write(words, {TypeSize::room}, {kFigureWidth + 16, -height / 2}, kWordsWidth);
+    painter.save();
+    painter.translate(box.left(), box.center().y());
+    painter.scale(larger, larger);
     note.paint(painter);
+    painter.restore();
   };
   add_marking(new NoteItem(box, paint), 0);
 }

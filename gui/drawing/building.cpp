@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 
 #include "engine/base/lists.hpp"
 #include "gui/drawing/mentions.hpp"
@@ -112,6 +113,81 @@ bool link_members(DocumentEdit& edit, const Topology& topology) {
     return group.policy == nullptr || !(group.policy->has_roles || group.policy->by_peers) ||
            add_links(edit, members, members);
   });
+}
+
+/// "web-3": the first name behind `part` that nothing has.
+std::string twin_name(const DocumentEdit& edit, const std::string& part) {
+  std::string twin;
+  for (int number = 2; twin.empty() || written_at(edit.root(), twin); ++number)
+    twin = stem_of(part) + "-" + std::to_string(number);
+  return twin;
+}
+
+/// Each component or domain that needs `part`, alone or as one of several, may do with `twin`
+/// instead. An entry has one choice at most: beside another choice a single need stays.
+bool offer_twin(DocumentEdit& edit, const std::string& part, const std::string& twin) {
+  const auto names = [&](const Node* list) {
+    const auto is_it = [&](const Node& name) {
+      return name.text == part || "domain:" + name.text == part;
+    };
+    const std::vector<Node> items = list == nullptr       ? std::vector<Node>{}
+                                    : list->items.empty() ? std::vector{*list}
+                                                          : list->items;
+    const auto at = std::ranges::find_if(items, is_it);
+    return at == items.end() ? "" : at->text;
+  };
+  const Node root = edit.root();
+  for (const auto& [section, entries] : root.entries) {
+    if (section.text != "components" && section.text != "domains" && section.text != "types")
+      continue;
+    for (const auto& [key, entry] : entries.entries) {
+      const KeyPath any{section.text, key.text, "needs_any"};
+      const std::string needed = names(entry.find("needs"));
+      const std::string word = needed.empty() ? names(entry.find("needs_any")) : needed;
+      const std::string other = word == part ? twin : twin.substr(twin.find(':') + 1);
+      if (word.empty() || (!needed.empty() && entry.find("needs_any") != nullptr)) continue;
+      if (needed.empty() ? !edit.append(any, yaml_text(other, true))
+                         : !edit.set(any, yaml_list({word, other})) ||
+                               !edit.remove_items({section.text, key.text, "needs"}, word))
+        return false;
+    }
+  }
+  return true;
+}
+
+std::string add_twin_of_domain(DocumentEdit& edit, const Topology& topology, std::size_t domain) {
+  const std::vector<TopologyComponent>& all = topology.components;
+  std::vector<std::size_t> inside{domain};
+  for (std::size_t next = 0; next < inside.size(); ++next) {
+    for (std::size_t c = 0; c < all.size(); ++c) {
+      if (contains(all[c].domains, inside[next]) && can_be_doubled(all[c])) add_once(inside, c);
+    }
+  }
+  DocumentEdit changed = edit;
+  std::map<std::size_t, std::string> twins;
+  for (const std::size_t c : inside) {
+    DocumentEdit alone = changed;
+    if (!all[c].is(Part::domain)) {
+      twins[c] = add_twin(changed, all[c].name);
+    } else if (set_apart(alone, all[c].name)) {
+      const std::string name = twin_name(changed, all[c].own_name());
+      const Node& value = *alone.find({"domains", all[c].own_name()});
+      if (changed.set({"domains", name}, value.entries.empty() ? "{}" : in_one_line(value)))
+        twins[c] = name;
+    }
+    if (twins[c].empty()) return {};
+  }
+  for (const std::size_t c : std::span(inside).subspan(1)) {
+    Names around;
+    for (const std::size_t d : all[c].domains)
+      around.push_back(twins.contains(d) ? twins[d] : all[d].own_name());
+    if (all[c].is(Part::domain) ? !changed.set({"domains", twins[c], "in"}, yaml_list(around))
+                                : !set_domains(changed, twins[c], around))
+      return {};
+  }
+  if (!offer_twin(changed, all[domain].name, "domain:" + twins[domain])) return {};
+  edit = changed;
+  return "domain:" + twins[domain];
 }
 
 }  // namespace
@@ -260,13 +336,16 @@ bool move_to_group(DocumentEdit& edit, const std::string& part, const std::strin
 
 std::string add_twin(DocumentEdit& edit, const std::string& part) {
   const Topology topology = topology_of(edit);
+  const auto model = std::ranges::find(topology.components, part, &TopologyComponent::name);
+  if (model != topology.components.end() && model->is(Part::domain)) {
+    return add_twin_of_domain(edit, topology,
+                              static_cast<std::size_t>(model - topology.components.begin()));
+  }
   DocumentEdit alone = edit;
   if (!set_apart(alone, part)) return {};
   const Node* const value = alone.find({"components", part});
   if (value == nullptr) return {};
-  std::string twin;
-  for (int number = 2; twin.empty() || written_at(edit.root(), twin); ++number)
-    twin = stem_of(part) + "-" + std::to_string(number);
+  std::string twin = twin_name(edit, part);
   const std::map<std::string, Position> positions = positions_of(topology, edit.root());
   const Position at = positions.contains(part) ? positions.at(part) : Position{};
   DocumentEdit copy(copied(alone, {part}, {{part, at}}));
@@ -278,7 +357,8 @@ std::string add_twin(DocumentEdit& edit, const std::string& part) {
     if (contains(before, part)) wanted.push_back(twin);
     if (wanted != before && !set_members(changed, group, before, wanted)) return {};
   }
-  if (!copy_connections(changed, topology, part, twin)) return {};
+  if (!copy_connections(changed, topology, part, twin) || !offer_twin(changed, part, twin))
+    return {};
   edit = changed;
   return twin;
 }

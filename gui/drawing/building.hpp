@@ -3,6 +3,7 @@
 #pragma once
 
 #include "gui/drawing/changes.hpp"
+#include "topologies/document/topology.hpp"
 
 namespace nines {
 
@@ -31,7 +32,11 @@ bool move_to_domain(DocumentEdit& edit, const std::string& part, const std::stri
 /// member of a group is refused.
 bool move_to_group(DocumentEdit& edit, const std::string& part, const std::string& group);
 
-/// One more like this component, with its groups and links. Returns its name; empty: refused.
+inline bool can_be_doubled(const TopologyComponent& part) {
+  return part.is(Part::domain) || (part.in_graph() && !part.is(Part::client));
+}
+/// One more like this component, with its groups and links; or like this domain, with twins of all
+/// that is in it. Parts that need it need either of them then. Returns its name; empty: refused.
 std::string add_twin(DocumentEdit& edit, const std::string& part);
 
 }  // namespace nines

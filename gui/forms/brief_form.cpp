@@ -325,11 +325,18 @@ void BriefForm::rebuild() {
   } else {
     add_service();
   }
+  grid_->setRowMinimumHeight(grid_->rowCount(), kSpace);
+  if (at && things_.size() == 1 && component != topology.components.end() &&
+      can_be_doubled(*component)) {
+    QPushButton* const twin = make_button(ButtonRole::usual, "double");
+    twin->setText(tr("Double this part"));
+    grid_->addWidget(twin, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+    connect(twin, &QPushButton::clicked, this, &BriefForm::twin_asked);
+  }
   if (document_.topology() &&
       (at || std::ranges::any_of(topology.services, &TopologyService::has_workload))) {
     QPushButton* const what_if = make_button(ButtonRole::usual, "what-if");
     what_if->setText(tr("What if…"));
-    grid_->setRowMinimumHeight(grid_->rowCount(), kSpace);
     grid_->addWidget(what_if, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
     connect(what_if, &QPushButton::clicked, this, [this, what_if] {
       Q_EMIT what_if_asked(things_.value(things_.size() - 1),

@@ -18,6 +18,7 @@ class BriefForm final : public QScrollArea {
   void commit();
 
  Q_SIGNALS:
+  void twin_asked();
   void what_if_asked(const QString& thing, QPoint global);
 
  protected:

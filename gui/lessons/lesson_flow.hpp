@@ -17,7 +17,6 @@ namespace nines::gui {
 class LessonFlow final : public QObject {
   Q_OBJECT
  public:
-  enum class Drawing : unsigned char { anew, may_stay };
   /// What a lesson plays on.
   struct Stage {
     LessonPanel& lesson;
@@ -25,20 +24,32 @@ class LessonFlow final : public QObject {
     ComparePage& compare;
     StructurePanel& structure;
     PlaybackPanel& playback;
-    /// Puts a topology on the canvas; false: it cannot be opened.
-    std::function<bool(const QString& topology, Drawing)> open;
+    Document& document;
+    CanvasScene& scene;
+    /// Puts the text of a topology on the canvas, under a name.
+    std::function<void(const QString& text, const QString& name)> open;
   };
   LessonFlow(Stage stage, QObject* parent);
+  bool is_checking() const { return checking_.running(); }
 
  Q_SIGNALS:
   /// The page of this deed is to be in front.
-  void shows(nines::gui::Deed deed);
+  void shows(nines::Deed deed);
+  void say(const QString& text);
 
  private:
-  void begin(const LessonStep& step);
+  void open(const std::string& design);
+  void begin_step();
+  void begin_deed();
+  void check();
+  void solve();
+  void design_changed();
   void done(const Seen& seen);
 
   Stage stage_;
+  Task checking_;
+  bool is_opening_ = false;    ///< a design of the lesson
+  bool is_other_ = false;      ///< any document is being opened
   Deed waiting_ = Deed::none;  ///< until it is over
 };
 

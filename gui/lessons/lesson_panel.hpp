@@ -1,4 +1,4 @@
-// The lesson that is going on: its text, a question, and what the answer is worth.
+// The lesson that is going on: its text, a question or an exercise, and what the answer is worth.
 #pragma once
 
 #include <optional>
@@ -7,24 +7,28 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QTextBrowser>
 #include <QVBoxLayout>
-#include <QWidget>
 
-#include "gui/lessons/lessons.hpp"
+#include "gui/lessons/exercise_box.hpp"
+#include "gui/lessons/lesson_text.hpp"
+#include "gui/lessons/progress.hpp"
 #include "gui/look/texts.hpp"
 
 namespace nines::gui {
+
+/// The paths of the lessons that come with the program, in its language.
+std::vector<QString> lesson_paths();
 
 class LessonPanel final : public QWidget {
   Q_OBJECT
  public:
   explicit LessonPanel(QWidget* parent = nullptr);
   void begin(Lesson lesson);
-  bool active() const { return lesson_.has_value(); }
-  const Lesson& lesson() const { return *lesson_; }
-  const LessonStep& step() const { return lesson_->steps[step_]; }
-  std::size_t step_number() const { return step_; }
+  bool active() const { return progress_ != nullptr; }
+  LessonProgress& progress() { return *progress_; }
+  const Lesson& lesson() const { return progress_->lesson; }
+  const LessonStep& step() const { return progress_->now(); }
+  ExerciseBox& exercise() { return *exercise_; }
   /// The class has chosen; it may choose anew until something is shown.
   void answer(int which);
   void next();
@@ -32,37 +36,48 @@ class LessonPanel final : public QWidget {
   void end();
   /// What has come of the deed.
   void deed_done(const Seen& seen);
+  /// What an attempt at an exercise is worth.
+  void checked(const Attempt& attempt, Marking marking);
+  void show_solution(const Marking& solution);
+  /// The design on the canvas is no longer the one that was checked.
+  void forget_check();
 
  Q_SIGNALS:
   /// A step begins: its topology is to be on the canvas.
-  void step_begins(const nines::gui::LessonStep& step);
-  void deed(const nines::gui::LessonStep& step);
+  void step_begins();
+  void deed_asked();
+  void end_asked();
+  /// The last step is over, and there is a score.
+  void finished();
   void ended();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
+  void make_question();
   void go_to(std::size_t step);
+  void do_deed();
+  void show_hint();
   void show_step();
   void show_text();
   void show_answers();
-  QString told() const;
+  void show_buttons();
 
   Texts texts_;
-  std::optional<Lesson> lesson_;
-  std::size_t step_ = 0;
+  std::unique_ptr<LessonProgress> progress_;
   int answered_ = -1;
-  bool begun_ = false;        ///< something is shown, or was
-  std::optional<Seen> seen_;  ///< once that is over
+  bool begun_ = false;            ///< something is shown, or was
+  std::optional<Marking> shown_;  ///< once that is over; of an exercise its last check
 
   QLabel* title_;
-  QTextBrowser* text_;
-  QWidget* question_;
-  QLabel* asked_;
-  QVBoxLayout* answers_;
+  LessonText* text_;
+  QWidget* question_ = nullptr;
+  QLabel* asked_ = nullptr;
+  QVBoxLayout* answers_ = nullptr;
   std::vector<QRadioButton*> buttons_;
-  QLabel* verdict_;
+  QLabel* verdict_ = nullptr;
+  ExerciseBox* exercise_;
   QPushButton* do_;
   QPushButton* back_;
   QPushButton* next_;

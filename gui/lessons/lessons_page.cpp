@@ -3,8 +3,10 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
+#include <QMenu>
 
-#include "gui/lessons/lessons.hpp"
+#include "engine/base/lists.hpp"
+#include "gui/lessons/lesson_panel.hpp"
 #include "gui/look/poster_controls.hpp"
 #include "gui/look/style.hpp"
 #include "gui/look/words.hpp"
@@ -14,6 +16,8 @@
 namespace nines::gui {
 
 namespace {
+
+constexpr int kCopyRole = Qt::UserRole + 1;  ///< the path of a lesson on the shelf
 
 void compose_lesson(Poster& poster, const QModelIndex& row) {
   const double y = poster
@@ -26,7 +30,7 @@ void compose_lesson(Poster& poster, const QModelIndex& row) {
 
 }  // namespace
 
-LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
+LessonsPage::LessonsPage(LessonShelf shelf) : shelf_(std::move(shelf)) {
   lessons_ = new QListWidget;
   lessons_->setObjectName("lessons");
   lessons_->setResizeMode(QListView::Adjust);
@@ -58,7 +62,12 @@ LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
   auto* layout = new QGridLayout(this);
   layout->setContentsMargins(4 * kSpace, 2 * kSpace, 2 * kSpace, kSpace);
   layout->setHorizontalSpacing(4 * kSpace);
-  layout->addWidget(lessons_title_, 0, 0);
+  QPushButton* const from_file = make_button(ButtonRole::link, "open-lesson");
+  connect(from_file, &QPushButton::clicked, this, &LessonsPage::file_asked);
+  auto* head = new QHBoxLayout;
+  head->addWidget(lessons_title_, 1);
+  head->addWidget(from_file);
+  layout->addLayout(head, 0, 0);
   layout->addWidget(lessons_, 1, 0, 2, 1);
   layout->addWidget(gallery_title_, 0, 1);
   layout->addWidget(gallery_, 1, 1);
@@ -67,7 +76,17 @@ LessonsPage::LessonsPage(QWidget* parent) : QWidget(parent) {
   layout->setColumnStretch(1, 2);
   layout->setRowStretch(1, 1);
   about_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-  texts_.set([this] {
+  lessons_->setContextMenuPolicy(Qt::CustomContextMenu);
+  connect(lessons_, &QWidget::customContextMenuRequested, this, [this](QPoint at) {
+    const QString copy = lessons_->indexAt(at).data(kCopyRole).toString();
+    if (copy.isEmpty()) return;
+    QMenu menu;
+    menu.addAction(tr("Remove from the list"));
+    if (menu.exec(lessons_->viewport()->mapToGlobal(at)) != nullptr && QFile::remove(copy))
+      list_lessons();
+  });
+  texts_.set([this, from_file] {
+    from_file->setText(tr("Open a file…"));
     lessons_title_->setText(tr("Lessons"));
     gallery_title_->setText(tr("Gallery of the library"));
     lessons_->setAccessibleName(tr("Lessons"));
@@ -122,16 +141,32 @@ void LessonsPage::set_sizes() {
   about_->setMinimumHeight(scaled(96));
 }
 
-void LessonsPage::fill() {
-  set_sizes();
+void LessonsPage::keep(const Lesson& lesson) {
+  for (const char* language : {"en", "ko"}) {
+    if (contains(nines::lesson_paths(language), lesson.path)) return;
+  }
+  shelf_.keep(lesson);
+  // The list may be telling of a click just now.
+  QTimer::singleShot(0, this, &LessonsPage::list_lessons);
+}
+
+void LessonsPage::list_lessons() {
   lessons_->clear();
-  for (const QString& path : lesson_paths()) {
-    const Lesson lesson = read_lesson(path);
-    auto* item = new QListWidgetItem(lesson.title);
-    item->setToolTip(lesson.about);
+  std::vector<LessonShelf::Kept> all = shelf_.all();
+  for (const QString& path : lesson_paths()) all.push_back({{}, path});
+  for (const auto& [copy, path] : all) {
+    const Lesson head = read_lesson_head(utf8(copy.isEmpty() ? path : copy));
+    auto* item = new QListWidgetItem(text(head.title));
+    item->setToolTip(text(head.author.empty() ? head.about : head.author + " · " + head.about));
     item->setData(Qt::UserRole, path);
+    item->setData(kCopyRole, copy);
     lessons_->addItem(item);
   }
+}
+
+void LessonsPage::fill() {
+  set_sizes();
+  list_lessons();
   const bool first = gallery_->count() == 0;
   const std::vector<std::string> names = library_names();
   QPixmap empty(2 * kLibraryPicture);

@@ -7,6 +7,7 @@
 #include <QTextBrowser>
 #include <QTimer>
 
+#include "gui/lessons/shelf.hpp"
 #include "gui/look/texts.hpp"
 #include "gui/look/theme.hpp"
 
@@ -15,7 +16,9 @@ namespace nines::gui {
 class LessonsPage final : public QWidget {
   Q_OBJECT
  public:
-  explicit LessonsPage(QWidget* parent = nullptr);
+  explicit LessonsPage(LessonShelf shelf);
+  /// A lesson of a teacher stands in the list from now on.
+  void keep(const Lesson& lesson);
   QListWidget* gallery() const { return gallery_; }
   QListWidget* lesson_list() const { return lessons_; }
 
@@ -23,6 +26,7 @@ class LessonsPage final : public QWidget {
   void open_topology(const QString& name);
   void compare_topology(const QString& name);
   void begin_lesson(const QString& path);
+  void file_asked();
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -30,10 +34,12 @@ class LessonsPage final : public QWidget {
 
  private:
   void set_sizes();
+  void list_lessons();
   void fill();
   void draw_next();
   void show_about();
 
+  LessonShelf shelf_;
   Texts texts_;
   QListWidget* lessons_;
   QListWidget* gallery_;

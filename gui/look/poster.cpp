@@ -11,8 +11,6 @@
 namespace nines::gui {
 namespace {
 
-constexpr int kPosterMargin = 32;
-
 /// Qt would break Korean within a word. A word that is longer than a line is parted.
 QStringList lines_of(const QString& words, const QFontMetricsF& metrics, double width) {
   const auto fits = [&](const QString& line) {
@@ -122,8 +120,8 @@ void PosterView::show_poster(Composer composer) {
 /// The scroll bar stands in the margin, so that the poster keeps its width when the bar comes.
 void PosterView::compose() {
   constexpr double kNarrowest = 240.0;
-  poster_ = Poster(theme_of(palette()),
-                   std::max(kNarrowest, (width() - 2 * kPosterMargin) / text_scale()));
+  poster_ =
+      Poster(theme_of(palette()), std::max(kNarrowest, (width() - 2 * margin_) / text_scale()));
   if (composer_) composer_(poster_);
   const int height = static_cast<int>(std::ceil(poster_.height() * text_scale())) + 3 * kSpace;
   if (is_as_high_) setFixedHeight(height - kSpace);
@@ -134,7 +132,7 @@ void PosterView::compose() {
 }
 
 QTransform PosterView::placing() const {
-  return QTransform::fromTranslate(kPosterMargin, kSpace - verticalScrollBar()->value())
+  return QTransform::fromTranslate(margin_, kSpace - verticalScrollBar()->value())
       .scale(text_scale(), text_scale());
 }
 

@@ -74,6 +74,8 @@ class PosterView final : public QAbstractScrollArea {
   void show_poster(Composer composer);
   /// The widget takes the height that the poster needs, and does not scroll.
   void set_as_high_as_poster() { is_as_high_ = true; }
+  /// The poster reaches from edge to edge, as the controls around it do.
+  void set_without_margins() { margin_ = 0; }
   const Poster& poster() const { return poster_; }
   /// From the poster to the viewport.
   QTransform placing() const;
@@ -88,6 +90,7 @@ class PosterView final : public QAbstractScrollArea {
  private:
   void compose();
   bool is_as_high_ = false;
+  int margin_ = 4 * kSpace;
   Composer composer_;
   Poster poster_{light_theme(), 0.0};
 };

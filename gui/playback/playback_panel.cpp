@@ -260,10 +260,13 @@ void PlaybackPanel::play_on() {
   }
 }
 
-void PlaybackPanel::watch(const QString& name) {
-  if (!active() && !begin()) return;
-  pause();
-  fail(name);
+void PlaybackPanel::watch(const std::function<void(Playback&)>& fail) {
+  end();
+  run_->setValue(0);
+  if (!begin()) return;
+  fail(*playback_);
+  slow_down();
+  show_now();
   beat_ = Beat{};
   if (next_beat()) {
     play();
@@ -275,7 +278,7 @@ void PlaybackPanel::watch(const QString& name) {
 /// False: nothing more follows.
 bool PlaybackPanel::next_beat() {
   const double from_s = playback_->now_s();
-  const std::optional<double> to_s = playback_->next_told_s(from_s + kFollows_s);
+  const std::optional<double> to_s = playback_->next_told_s(from_s + Playback::kFollows_s);
   if (!to_s) return false;
   const double lasts_s = std::clamp(*to_s - from_s, kShortestBeat_s, kLongestBeat_s);
   beat_ = {from_s, *to_s, lasts_s};
@@ -344,6 +347,7 @@ void PlaybackPanel::fail(const QString& name) {
   }
   slow_down();
   show_now();
+  if (const ComponentItem* const item = scene_.component(name)) view_.ensureVisible(item, 8, 8);
 }
 
 void PlaybackPanel::fail(const QString& name, std::size_t mode) {

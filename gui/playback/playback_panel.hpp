@@ -22,9 +22,6 @@ namespace nines::gui {
 class PlaybackPanel final : public QWidget {
   Q_OBJECT
  public:
-  /// When nothing follows a failure for so long, that was all.
-  static constexpr double kFollows_s = 3600.0;
-
   PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
                 QWidget* parent = nullptr);
 
@@ -51,9 +48,9 @@ class PlaybackPanel final : public QWidget {
   void mend(const QString& name);
   /// Cuts the fewest links that part two domains; of one, those that leave it.
   void part(const QString& domain, const QString& from);
-  /// Fails it, and shows all that follows step by step, each long enough to be seen; then it
-  /// pauses.
-  void watch(const QString& name);
+  /// Begins the first run anew, lets `fail` make parts of it fail, and shows all that follows step
+  /// by step, each long enough to be seen; then it pauses.
+  void watch(const std::function<void(Playback&)>& fail);
   /// Which run it is, and what else matters to one who looks for something.
   void show_controls(bool all);
   QMenu* menu_for(const QString& name);

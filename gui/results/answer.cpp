@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "gui/look/words.hpp"
+#include "studies/equal_blame.hpp"
 
 namespace nines::gui {
 
@@ -23,7 +24,10 @@ RunJob::Finish summarise_into(const std::shared_ptr<Summaries>& summaries, const
     const std::optional<InputDoubt> doubt =
         doubted && !stopped ? doubt_about(*doubted, campaign, result.outcome, {}, trim)
                             : std::nullopt;
-    cli::Report report{*simulated, result.campaign, result.outcome, result.estimates};
+    const auto told = std::make_shared<RunResult>(result);
+    share_blame_among_equals(*simulated, simulated->system(), told->estimates);
+    summaries->for_people = told;
+    cli::Report report{*simulated, result.campaign, result.outcome, told->estimates};
     if (doubt) report.doubt = &*doubt;
     summaries->english = cli::summary_of(report, {cli::Language::english, file});
     summaries->korean = cli::summary_of(report, {cli::Language::korean, file});

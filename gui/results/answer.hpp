@@ -17,6 +17,7 @@ cli::Language language_of_window();
 struct Summaries {
   cli::RunSummary english;
   cli::RunSummary korean;
+  std::shared_ptr<const RunResult> for_people;  ///< equal parts have equal blame in it
 };
 /// What fills `summaries` at the end of the runs, on their thread.
 RunJob::Finish summarise_into(const std::shared_ptr<Summaries>& summaries, const Loaded& loaded,

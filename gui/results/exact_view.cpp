@@ -5,8 +5,10 @@
 #include <QEvent>
 #include <QHBoxLayout>
 
+#include "engine/base/lists.hpp"
 #include "gui/look/words.hpp"
 #include "gui/results/figures_table.hpp"
+#include "studies/cli/text.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines::gui {
@@ -59,6 +61,7 @@ void ExactView::start() {
     ExactQuestion question;
     question.interrupted = &cancelled;
     question.interchangeable = interchangeable(*topology, system);
+    question.apart_if_small = true;
     auto exact = std::make_shared<Exact>(solve(system, question));
     return Task::Done([this, exact] {
       exact_ = exact;
@@ -86,16 +89,19 @@ void ExactView::show_exact() {
     const ServiceEstimates* const sim = same && i < simulated_.result->estimates.services.size()
                                             ? &simulated_.result->estimates.services[i]
                                             : nullptr;
-    const auto add = [&](const char* measure, double value, const Estimate* estimate,
-                         const std::function<QString(double, int)>& words) {
+    const auto add_row = [&](const QString& measure, double value, const Estimate* estimate,
+                             const std::function<QString(double, int)>& words) {
       const int row = table_->rowCount();
       table_->setRowCount(row + 1);
-      QStringList cells{text(s.name), measure_in_words(measure), words(value, 12)};
+      QStringList cells{text(s.name), measure, words(value, 12)};
       if (estimate != nullptr) {
         cells << words(estimate->value, 6)
               << (estimate->low <= value && value <= estimate->high ? tr("yes") : tr("no"));
       }
       for (int c = 0; c < cells.size(); ++c) table_->setItem(row, c, make_cell(cells[c]));
+    };
+    const auto add = [&](const char* key, auto... rest) {
+      add_row(measure_in_words(key), rest...);
     };
     const auto of = [&](Estimate ServiceEstimates::*member) {
       return sim != nullptr ? &(sim->*member) : nullptr;
@@ -119,6 +125,15 @@ void ExactView::show_exact() {
     if (s.load && sim != nullptr && sim->failed_requests_per_year) {
       add("failed_requests_per_year", s.load->failed_per_s * kYear_s,
           &*sim->failed_requests_per_year, digits);
+    }
+    constexpr std::size_t kMostSets = 8;
+    for (const ExactService::Share& set : first_of(s.by_set, kMostSets)) {
+      const std::vector<BlameShare> none;
+      const std::vector<BlameShare>& seen = sim != nullptr ? sim->by_set : none;
+      const auto same_set = std::ranges::find(seen, set.names, &BlameShare::names);
+      add_row(tr("share of %1").arg(text(cli::blamed_name(set.names))), set.of_downtime,
+              same_set == seen.end() ? nullptr : &same_set->share,
+              [](double value, int) { return QString::number(100.0 * value, 'f', 2) + " %"; });
     }
   }
   table_->resizeColumnsToContents();

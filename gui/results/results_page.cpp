@@ -160,8 +160,11 @@ void ResultsPage::start() {
 
 void ResultsPage::show_result(const std::shared_ptr<const RunResult>& result, bool final) {
   const bool is_first = !answer_.result;
-  answer_.result = result;
-  if (final) answer_.summaries = summaries_;
+  answer_.result = as_counted_ = result;
+  if (final) {
+    answer_.summaries = summaries_;
+    if (summaries_->for_people) answer_.result = summaries_->for_people;
+  }
   if (is_first) {
     const QSignalBlocker quiet(services_);
     for (const ServiceEstimates& s : result->estimates.services) services_->addItem(text(s.name));
@@ -204,8 +207,8 @@ void ResultsPage::show_answer() {
   } else if (view_ == View::charts) {
     charts_->show_charts(charts());
   } else if (view_ == View::figures) {
-    show_figures(*numbers_, answer_.is_known() ? figures_of(answer_.result->estimates)
-                                               : std::vector<Figure>{});
+    show_figures(*numbers_,
+                 answer_.is_known() ? figures_of(as_counted_->estimates) : std::vector<Figure>{});
   }
   summary_->show_poster([answer = answer_, is_running](Poster& poster) {
     if (answer.is_known()) return compose_result(poster, answer);

@@ -36,7 +36,8 @@ class ResultsPage final : public QWidget {
   void show_controls(bool shown) { bar_->setVisible(shown); }
   RunJob& job() { return job_; }
   const Answer& answer() const { return answer_; }
-  std::shared_ptr<const RunResult> result() const { return answer_.result; }
+  /// As the runs gave it: for files that programs read.
+  std::shared_ptr<const RunResult> result() const { return answer_.result ? as_counted_ : nullptr; }
   const Poster& poster() const { return summary_->poster(); }
   ResultDrawing& drawing() const { return *drawing_; }
   QTableWidget* numbers() const { return numbers_; }
@@ -67,6 +68,7 @@ class ResultsPage final : public QWidget {
   Task reporting_;
   Texts texts_;
   Answer answer_;
+  std::shared_ptr<const RunResult> as_counted_;
   std::shared_ptr<Summaries> summaries_;  ///< the thread of the runs writes them
   std::string from_;                      ///< input hash of the document that was simulated
   QString question_;                      ///< and the settings

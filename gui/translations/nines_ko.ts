@@ -404,6 +404,10 @@
         <source>Other values that differ: %1.</source>
         <translation>그 밖에 다른 값: %1개</translation>
     </message>
+    <message>
+        <source>%1, and the difference from the first design</source>
+        <translation>%1, 첫 번째 설계와의 차이</translation>
+    </message>
 </context>
 <context>
     <name>Diagram</name>
@@ -425,36 +429,6 @@
     <message>
         <source>crew</source>
         <translation>수리 인력</translation>
-    </message>
-</context>
-<context>
-    <name>Lessons</name>
-    <message>
-        <source>en</source>
-        <extracomment>The folder of the lessons in this language.</extracomment>
-        <translation>ko</translation>
-    </message>
-    <message>
-        <source>no end before a repair</source>
-        <translation>수리할 때까지 끝나지 않음</translation>
-    </message>
-    <message>
-        <source>%1 less</source>
-        <translation>%1 줄어듭니다</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>%1 늘어납니다</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <comment>writes</comment>
-        <translation>%1건 늘어납니다</translation>
-    </message>
-    <message>
-        <source>%1 fewer</source>
-        <comment>writes</comment>
-        <translation>%1건 줄어듭니다</translation>
     </message>
 </context>
 <context>
@@ -866,7 +840,7 @@
     </message>
     <message>
         <source>Odds of a year</source>
-        <translation>연간 확률</translation>
+        <translation>연간 중단 시간 분포</translation>
     </message>
     <message>
         <source>Odds of a run</source>
@@ -970,7 +944,7 @@
     </message>
     <message>
         <source>of the capacity</source>
-        <translation>처리 용량 대비</translation>
+        <translation>용량 사용률</translation>
     </message>
     <message>
         <source>in the busiest hour; usually %1</source>
@@ -1406,6 +1380,10 @@
         <source>What if…</source>
         <translation>가정 분석…</translation>
     </message>
+    <message>
+        <source>Double this part</source>
+        <translation>이 구성 요소 이중화</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::CanvasView</name>
@@ -1741,7 +1719,7 @@
     </message>
     <message>
         <source>Years</source>
-        <translation>연수</translation>
+        <translation>기간(년)</translation>
     </message>
     <message>
         <source>All designs</source>
@@ -1868,6 +1846,120 @@
         <source>%1 states, in the long run. A simulation from new until a horizon differs by its beginning.</source>
         <translation>상태 %1개, 장기 평균입니다. 시뮬레이션은 모두 새것일 때 시작하므로 초기 구간만큼 다릅니다.</translation>
     </message>
+    <message>
+        <source>share of %1</source>
+        <translation>%1 비중</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExerciseBox</name>
+    <message>
+        <source> (Ctrl and a click select more)</source>
+        <translation> (여러 개는 Ctrl+클릭)</translation>
+    </message>
+    <message>
+        <source>Your figure</source>
+        <translation>계산한 값</translation>
+    </message>
+    <message>
+        <source>such as 99.5 %</source>
+        <translation>예: 99.5%</translation>
+    </message>
+    <message>
+        <source>such as 2.5 h</source>
+        <translation>예: 2.5시간</translation>
+    </message>
+    <message>
+        <source>Double</source>
+        <translation>이중화</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>제거</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2</source>
+        <translation>힌트 %1/%2</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>정답</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>채점</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>채점 중…</translation>
+    </message>
+    <message>
+        <source>The exercise gives no point after that.</source>
+        <translation>정답을 보면 이 문제는 점수가 없습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LastPage</name>
+    <message>
+        <source>Your name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Last page</source>
+        <translation>마지막 페이지</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>제출…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Print…</source>
+        <translation>인쇄…</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>이전</translation>
+    </message>
+    <message>
+        <source>End lesson</source>
+        <translation>실습 끝내기</translation>
+    </message>
+    <message>
+        <source>Hand in writes a file with your answers and designs, for the teacher.</source>
+        <translation>제출을 클릭하면 답과 설계가 담긴 파일이 만들어집니다. 이 파일을 교사에게 보내세요.</translation>
+    </message>
+    <message>
+        <source>Write your name first.</source>
+        <translation>먼저 이름을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>제출</translation>
+    </message>
+    <message>
+        <source>Homework (*.yaml)</source>
+        <translation>과제 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save the last page</source>
+        <translation>마지막 페이지 저장</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf);;Web page (*.html)</source>
+        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>%1 파일로 저장했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonPanel</name>
@@ -1927,6 +2019,26 @@
         <source>Watch it again</source>
         <translation>다시 보기</translation>
     </message>
+    <message>
+        <source>Hint %1:</source>
+        <translation>힌트 %1:</translation>
+    </message>
+    <message>
+        <source>Nothing has failed, so nothing is judged.</source>
+        <translation>고장이 나지 않아 채점하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>No answer fits what was seen, so nothing is judged.</source>
+        <translation>결과에 맞는 답이 없어 채점하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>채점</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonsPage</name>
@@ -1953,6 +2065,14 @@
     <message>
         <source>&lt;p&gt;Choose a topology to read what it teaches; Enter opens it.&lt;/p&gt;</source>
         <translation>&lt;p&gt;토폴로지를 선택하면 학습 내용이 나옵니다. Enter를 누르면 열립니다.&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>Remove from the list</source>
+        <translation>목록에서 제거</translation>
+    </message>
+    <message>
+        <source>Open a file…</source>
+        <translation>파일 열기…</translation>
     </message>
 </context>
 <context>
@@ -2056,14 +2176,6 @@
     <message>
         <source>&amp;Open…</source>
         <translation>열기(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Open a topology</source>
-        <translation>토폴로지 열기</translation>
-    </message>
-    <message>
-        <source>Topologies (*.yaml *.yml *.json);;All files (*)</source>
-        <translation>토폴로지 (*.yaml *.yml *.json);;모든 파일 (*)</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -2482,10 +2594,6 @@
         <translation>자유 배치(&amp;F)</translation>
     </message>
     <message>
-        <source>&amp;One more like this</source>
-        <translation>같은 것 하나 더(&amp;O)</translation>
-    </message>
-    <message>
         <source>Brie&amp;f</source>
         <translation>주요 속성(&amp;F)</translation>
     </message>
@@ -2520,6 +2628,62 @@
     <message>
         <source>Plan</source>
         <translation>구매 계획</translation>
+    </message>
+    <message>
+        <source>Open a topology or a lesson</source>
+        <translation>토폴로지 또는 실습 열기</translation>
+    </message>
+    <message>
+        <source>Topologies and lessons (*.yaml *.yml *.json);;All files (*)</source>
+        <translation>토폴로지와 실습 (*.yaml *.yml *.json);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>D&amp;ouble this part</source>
+        <translation>이 구성 요소 이중화(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Lesson</source>
+        <translation>실습(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Click a part of the drawing first.</source>
+        <translation>먼저 구성도에서 구성 요소를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Save as &amp;one file…</source>
+        <translation>파일 하나로 저장(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Save as one file</source>
+        <translation>파일 하나로 저장</translation>
+    </message>
+    <message>
+        <source>Lessons (*.yaml)</source>
+        <translation>실습 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save the &amp;handout…</source>
+        <translation>유인물 저장(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Save the handout</source>
+        <translation>유인물 저장</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf);;Web page (*.html)</source>
+        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
+    </message>
+    <message>
+        <source>Save the &amp;notes for the teacher…</source>
+        <translation>교사용 해설 저장(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Save the notes</source>
+        <translation>교사용 해설 저장</translation>
+    </message>
+    <message>
+        <source>Your exercises are neither saved nor handed in; the last page does that. End the lesson all the same?</source>
+        <translation>푼 문제를 저장하거나 제출하지 않았습니다. 마지막 페이지에서 할 수 있습니다. 그래도 실습을 끝낼까요?</translation>
     </message>
 </context>
 <context>
@@ -2767,7 +2931,7 @@
     </message>
     <message>
         <source>Step 1 of 4, finding the cheapest design: %1</source>
-        <translation>1/4단계, 최저 비용 안 찾는 중: %1</translation>
+        <translation>1/4단계, 최저 비용 구성 찾는 중: %1</translation>
     </message>
     <message>
         <source>Step 2 of 4, comparing it with the nearest: %1</source>
@@ -2795,7 +2959,7 @@
     </message>
     <message>
         <source>Find the cheapest</source>
-        <translation>최저 비용 안 찾기</translation>
+        <translation>최저 비용 구성 찾기</translation>
     </message>
     <message>
         <source>The design or the question has changed since.</source>
@@ -2803,7 +2967,7 @@
     </message>
     <message>
         <source>Give the parts their prices under All properties, say at the left what may vary and what a design must meet, and press Find the cheapest.</source>
-        <translation>‘모든 속성’에서 부품 가격을 입력하고, 왼쪽에서 바꿔 볼 항목과 목표를 정한 다음 ‘최저 비용 안 찾기’를 누르세요.</translation>
+        <translation>‘모든 속성’에서 부품 가격을 입력하고, 왼쪽에서 바꿔 볼 항목과 목표를 정한 다음 ‘최저 비용 구성 찾기’를 누르세요.</translation>
     </message>
     <message>
         <source>What should we buy?</source>

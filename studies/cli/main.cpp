@@ -9,6 +9,7 @@
 
 #include "studies/cli/command.hpp"
 #include "studies/cli/interruption.hpp"
+#include "studies/cli/lesson/command.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
 #include "studies/cli/report.hpp"
@@ -53,6 +54,7 @@ int main_of(int argc, char** argv) {
   add_compare(program);
   add_study(program);
   add_plan(program);
+  add_lesson(program);
   add_schema(program);
   add_completion(program);
   try {

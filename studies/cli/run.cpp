@@ -17,6 +17,7 @@
 #include "studies/cli/report.hpp"
 #include "studies/cli/run_report.hpp"
 #include "studies/cli/summary/summary.hpp"
+#include "studies/equal_blame.hpp"
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
 #include "studies/other_inputs.hpp"
@@ -316,9 +317,9 @@ int run(const RunOptions& options) {
   const double spent_s = bar.spent_s();
   bar.clear();
 
-  const RunResult result = interrupted_exit_code() == 0
-                               ? follower.result(*topology, std::move(runs))
-                               : follower.snapshot(std::move(runs));
+  RunResult result = interrupted_exit_code() == 0 ? follower.result(*topology, std::move(runs))
+                                                  : follower.snapshot(std::move(runs));
+  if (is_text(options.look)) share_blame_among_equals(*topology, system, result.estimates);
   const Outcome& outcome = result.outcome;
   const Estimates& estimates = result.estimates;
   const std::optional<InputDoubt> doubt = doubt_of(options, loaded, campaign, outcome);

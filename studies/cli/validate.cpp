@@ -6,8 +6,10 @@
 #include <fmt/format.h>
 
 #include "studies/cli/complete.hpp"
+#include "studies/cli/lesson/command.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/report.hpp"
+#include "studies/lesson/lesson.hpp"
 #include "studies/study/study.hpp"
 #include "topologies/document/schema.hpp"
 #include "topologies/document/write.hpp"
@@ -25,6 +27,10 @@ struct ValidateOptions {
 int validate_files(const ValidateOptions& options) {
   int code = kDone;
   for (const std::string& file : options.files) {
+    if (is_lesson(file) && !options.write && options.what_if.empty()) {
+      code = std::max(code, validate_lesson(file, options.quiet));
+      continue;
+    }
     const Loaded loaded =
         load_and_say(file, options.what_if, options.write ? Hashed::yes : Hashed::no);
     if (!loaded.topology) {
@@ -60,7 +66,8 @@ int validate_files(const ValidateOptions& options) {
 
 void add_validate(Command& program) {
   auto options = std::make_shared<ValidateOptions>();
-  Command command = program.command("validate", "Check topologies without running them");
+  Command command =
+      program.command("validate", "Check topologies and lessons without running them");
   command.footer("Example:\n  nines validate shop.yaml\n");
   command.option("files", options->files, "Topologies: files, or names of the library").required();
   add_what_if(command, options->what_if);

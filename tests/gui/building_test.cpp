@@ -10,6 +10,7 @@
 #include "gui/drawing/next_step.hpp"
 #include "tests/effort.hpp"
 #include "tests/places.hpp"
+#include "topologies/structure/structure.hpp"
 
 namespace nines::building_test {
 namespace {
@@ -200,6 +201,32 @@ TEST(Mends, NeverBringAnotherError) {
   }
   EXPECT_GT(2 * with_mend, all);
   std::printf("%d of %d wrong files have a mend\n", with_mend, all);
+}
+
+TEST(Twins, OfADomainHaveTwinsOfAllInIt) {
+  DocumentEdit edit(R"(nines: 1
+domains:
+  feed: {failures: {cut: {availability: 99 %}}}
+  site-a: {needs: feed, failures: {fire: {availability: 99.9 %}}}
+  rack-1: {in: site-a}
+components:
+  users: {kind: client}
+  dns: {kind: node}
+  web-[1..2]: {kind: node, domain: rack-1}
+groups: {web: {policy: active_active, members: web-*}}
+services: {shop: {from: users, through: web, needs: dns}}
+)");
+  DocumentEdit other = edit;
+  ASSERT_EQ(add_twin(other, "dns"), "dns-2");
+  EXPECT_EQ(other.find({"services", "shop", "needs_any"}), nullptr);
+  ASSERT_EQ(add_twin(edit, "domain:site-a"), "domain:site-2");
+  ASSERT_EQ(add_twin(edit, "domain:feed"), "domain:feed-2");
+  ASSERT_EQ(add_twin(edit, "domain:feed"), "domain:feed-3");
+  const Loaded loaded = loaded_of(edit.text());
+  ASSERT_EQ(problems_of(loaded), "") << edit.text();
+  EXPECT_EQ(loaded.topology->groups[0].members.size(), 4U);
+  EXPECT_NEAR(structure_of(*loaded.topology, 0, {}).unavailability_low, 1 - (1 - 1e-6) * (1 - 1e-6),
+              1e-14);
 }
 
 }  // namespace

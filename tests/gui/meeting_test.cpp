@@ -269,7 +269,7 @@ TEST_F(Meeting, SeesThatASplitBrainIsNotWell) {
   const auto group = [&] { return w.scene().areas().begin()->second->mark(); };
   w.playback().seek(60.0);
   EXPECT_EQ(group().look, Mark::Look::plain);
-  w.playback().fail(read_lesson(lesson_paths()[5]).steps[0].who);
+  w.playback().fail("trunk");
   w.playback().seek(600.0);
   EXPECT_EQ(group().look, Mark::Look::down);
   EXPECT_EQ(utf8(group().caption), "split brain: two are active");

@@ -1,4 +1,4 @@
-// Runs, playback, comparison and lessons, in the real window.
+// Runs, playback and comparison, in the real window.
 #include <cstdio>
 #include <map>
 #include <utility>
@@ -16,7 +16,6 @@
 
 #include "tests/bench/large_topology.hpp"
 #include "tests/gui/window.hpp"
-#include "tests/pages.hpp"
 #include "tests/places.hpp"
 
 namespace nines::gui::test::run_test {
@@ -354,7 +353,10 @@ TEST_F(Play, WhatFollowsAFailureIsSeenStepByStep) {
   });
   bool over = false;
   QObject::connect(&panel, &PlaybackPanel::watched, &panel, [&] { over = true; });
-  panel.watch("web-1");
+  panel.watch([&](Playback&) {
+    panel.seek(60.0);
+    panel.fail("web-1");
+  });
   // What the group does is told on the canvas, with the time that is left.
   const auto told = [&] { return w.scene().areas().at("web")->mark().caption.contains("left"); };
   EXPECT_TRUE(wait_for(told));
@@ -457,154 +459,6 @@ TEST_F(Running, AFigureOfOneOutageIsNoCertainty) {
   lengths.show_chart(outages_chart(*w.results().result(), 0));
   auto* axis = qobject_cast<QCategoryAxis*>(lengths.chart()->axes(Qt::Horizontal).constFirst());
   EXPECT_GE(axis->categoriesLabels().size(), 2);
-}
-
-/// The class always takes the first answer; what is shown decides which one was right.
-TEST_F(Running, LessonsRunFromTheFirstToTheLastStep) {
-  const std::vector<std::vector<int>> right{{-1, 2, 0}, {1, 2},    {1, 1, 2}, {1, 2},
-                                            {0, 1},     {1, 2, 1}, {1, 1},    {1, 0, 2},
-                                            {2, 2},     {1, 1},    {2, 1}};
-  MainWindow& w = window();
-  w.compare_page().set_runs(1'280);  // the designs of a lesson differ by far
-  LessonPanel& panel = w.lesson();
-  const std::vector<QString> paths = lesson_paths();
-  ASSERT_EQ(paths.size(), right.size());
-  for (std::size_t l = 0; l < paths.size(); ++l) {
-    w.begin_lesson(paths[l]);
-    ASSERT_TRUE(panel.active()) << paths[l].toStdString();
-    EXPECT_TRUE(w.presenting());
-    ASSERT_EQ(panel.lesson().steps.size(), right[l].size());
-    for (std::size_t s = 0; s < right[l].size(); ++s) {
-      const LessonStep step = panel.step();
-      const std::string where = step.title.toStdString();
-      auto* next = panel.findChild<QPushButton*>("next");
-      auto* deed = panel.findChild<QPushButton*>("deed");
-      if (!step.answers.empty()) {
-        EXPECT_FALSE(deed->isEnabled()) << where << ": shown before the class has chosen";
-        panel.answer(0);
-      }
-      if (step.deed != Deed::none) deed->click();
-      if (step.deed == Deed::fail) w.playback().pause();  // a class in a hurry
-      ASSERT_TRUE(wait_for([&] { return next->isEnabled(); })) << where;
-      // Behind those of the step before, which may not have gone yet.
-      const auto chosen =
-          panel.findChildren<QRadioButton*>().last(static_cast<qsizetype>(step.answers.size()));
-      for (int i = 0; i < chosen.size(); ++i) {
-        EXPECT_EQ(chosen[i]->text().startsWith(QStringLiteral("✓")), i == right[l][s]) << where;
-      }
-      const QString text = panel.findChild<QTextBrowser*>("lesson")->toPlainText();
-      EXPECT_FALSE(text.contains('{')) << text.toStdString();
-      next->click();
-    }
-    EXPECT_FALSE(panel.active());
-    EXPECT_FALSE(w.presenting());
-  }
-}
-
-TEST_F(Running, AFailoverOfALessonIsWatchedAgain) {
-  MainWindow& w = window();
-  w.begin_lesson(lesson_paths()[3]);
-  LessonPanel& panel = w.lesson();
-  panel.answer(1);
-  auto* deed = panel.findChild<QPushButton*>("deed");
-  for (int time = 0; time < 2; ++time) {
-    deed->click();
-    EXPECT_FALSE(deed->isEnabled());
-    w.playback().pause();  // a class in a hurry
-    ASSERT_TRUE(wait_for([&] { return deed->isEnabled(); }));
-    EXPECT_EQ(panel.findChild<QLabel*>("verdict")->text(), "That is right.");
-  }
-}
-
-TEST_F(Running, ALessonLeavesWhatWasOpenAsItWas) {
-  MainWindow& w = window();
-  w.open_library("web-shop");
-  const QString path = file("own.yaml");
-  ASSERT_TRUE(w.save_as(path));
-  int asked = 0;
-  w.ask_about_changes = [&] {
-    ++asked;
-    return MainWindow::Answer::cancel;
-  };
-  w.begin_lesson(lesson_paths()[0]);
-  // The class draws in the lesson, and goes on.
-  w.canvas().add("node");
-  w.lesson().next();
-  EXPECT_EQ(w.scene().component("node-1"), nullptr);
-  w.lesson().end();
-  EXPECT_EQ(asked, 0);
-  EXPECT_EQ(document().path(), path);
-  EXPECT_FALSE(document().is_changed());
-}
-
-/// Only the words differ.
-TEST(Lessons, AreTheSameInBothLanguages) {
-  for (const QString& path : lesson_paths()) {
-    const Lesson english = read_lesson(path);
-    QString other = path;
-    const Lesson korean = read_lesson(other.replace("/en/", "/ko/"));
-    ASSERT_EQ(english.steps.size(), korean.steps.size());
-    for (std::size_t s = 0; s < english.steps.size(); ++s) {
-      const LessonStep& a = english.steps[s];
-      const LessonStep& b = korean.steps[s];
-      EXPECT_EQ(std::tie(a.deed, a.topology, a.other, a.who, a.judged_by),
-                std::tie(b.deed, b.topology, b.other, b.who, b.judged_by));
-      ASSERT_EQ(a.answers.size(), b.answers.size());
-      for (std::size_t i = 0; i < a.answers.size(); ++i) {
-        EXPECT_EQ(std::tie(a.answers[i].point, a.answers[i].from, a.answers[i].below),
-                  std::tie(b.answers[i].point, b.answers[i].from, b.answers[i].below));
-      }
-    }
-  }
-}
-
-TEST(Lessons, OfTheManualCanBeTaught) {
-  const QTemporaryDir folder;
-  const auto page = nines::test::source_path("docs/guides/lessons.md");
-  for (const std::string& text : nines::test::blocks_of(page, "yaml")) {
-    write(folder.filePath("shown.yaml"), QByteArray::fromStdString(text));
-    EXPECT_EQ(read_lesson(folder.filePath("shown.yaml")).steps.size(), 1U);
-  }
-}
-
-TEST(Lessons, AnswersHoldFromOneNumberAndBelowAnother) {
-  LessonStep step;
-  step.judged_by = "outages";
-  step.answers = {{.text = "one", .below = 2.0}, {.text = "two", .from = 2.0, .below = 3.0}};
-  const auto right = [&](double outages) { return step.right({{{"outages", outages}}, {}, {}}); };
-  EXPECT_EQ(right(1.9), 0);
-  EXPECT_EQ(right(2.0), 1);
-  EXPECT_EQ(right(3.0), -1);
-}
-
-/// What a teacher may write wrong, and what is said about it.
-TEST(Lessons, SayWhatIsWrongWithThem) {
-  const QTemporaryDir folder;
-  const auto why = [&](const std::string& steps) {
-    const QString path = folder.filePath("lesson.yaml");
-    write(path, QByteArray::fromStdString("nines-lesson: 1\ntitle: t\nsteps:\n" + steps));
-    EXPECT_TRUE(is_lesson(path));
-    try {
-      read_lesson(path);
-    } catch (const std::exception& error) {
-      return std::string(error.what());
-    }
-    return std::string();
-  };
-  EXPECT_EQ(why("- {title: a, topology: one-server, run: true}\n"), "");
-  EXPECT_NE(why("- {title: a, topology: one-servr}\n").find("did you mean 'one-server'"),
-            std::string::npos);
-  EXPECT_NE(why("- {title: a, topology: one-server, run: true, points: true}\n")
-                .find("a step does one thing"),
-            std::string::npos);
-  EXPECT_NE(why("- {title: a, topology: one-server, run: true, judged_by: outage}\n")
-                .find("'outage' is known after 'fail'"),
-            std::string::npos);
-  EXPECT_NE(why("- {title: a, topology: one-server, question: q}\n").find("go together"),
-            std::string::npos);
-  EXPECT_NE(
-      why("- {title: a, question: q, answers: [{text: x}]}\n").find("no answer is ever right"),
-      std::string::npos);
 }
 
 }  // namespace

@@ -111,6 +111,17 @@ costs: {lifetime: 5y}
   look("plan");
 }
 
+void visit_exercise(MainWindow& w, const Look& look) {
+  w.begin_lesson(lesson_paths()[11]);
+  while (w.lesson().progress().step + 1 < w.lesson().lesson().steps.size()) w.lesson().next();
+  w.scene().select({"lb-1"});
+  for (const char* button : {"exercise-twin", "check"}) w.findChild<QPushButton*>(button)->click();
+  look("exercise");
+  w.lesson().next();
+  look("last-page");
+  w.lesson().end();
+}
+
 }  // namespace
 
 QString Appearance::name() const {
@@ -169,6 +180,7 @@ void visit_screens(MainWindow& w, const QString& folder, const Look& look) {
   w.begin_lesson(lesson_paths()[2]);
   when_ready("lesson");
   w.lesson().end();
+  visit_exercise(w, when_ready);
   QFile configuration(folder + "/haproxy.cfg");
   if (configuration.open(QIODevice::WriteOnly)) {
     configuration.write(

@@ -47,10 +47,10 @@ def commands(page):
 def names_something(words):
     """Not only a command that the text speaks of, like `nines study run`."""
     if words[0] == "nines-gui":
-        return "--export" in words  # else a window opens, and stays
+        return not {"--export", "--handout", "--notes"}.isdisjoint(words)  # else a window opens, and stays
     if words[0] == "sqlite3" or words[1] in ("schema", "completion"):
         return True
-    return any(not word.startswith("-") for word in words[3 if words[1] == "study" else 2:])
+    return any(not word.startswith("-") for word in words[3 if words[1] in ("study", "lesson") else 2:])
 
 
 def shorter(command):
@@ -76,6 +76,8 @@ with tempfile.TemporaryDirectory() as folder:
     for place in ("topologies", "studies"):
         (work / place).mkdir()
     (work / "buy.yaml").write_text(blocks(guides / "buying.md", "yaml")[1])
+    for name, text in zip(("school.yaml", "school-lesson.yaml"), blocks(guides / "lessons.md", "yaml")):
+        (work / name).write_text(text)
     programs = [str(pathlib.Path(folder).resolve()) for folder in sys.argv[2:] if folder != "-v"]
     path = os.pathsep.join([*programs, os.environ["PATH"]])
     environment = dict(os.environ, PATH=path, QT_QPA_PLATFORM="offscreen")

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
+#include "engine/base/lists.hpp"
 
 namespace nines {
 namespace {
@@ -27,6 +28,8 @@ class Meaning {
     }
   }
 
+  explicit Meaning(const std::vector<std::string>& left_out) : left_out_(&left_out) {}
+
   std::string of(const ResolvedMap& map) {
     std::string out = map.name.name + "{";
     for (const auto& [key, setting] : map.derived) append(out, key, setting);
@@ -41,18 +44,19 @@ class Meaning {
     return out + text_ + "}";
   }
 
- private:
   std::string of(const Settings& settings) const {
     std::string out = "{";
     for (const auto& [key, setting] : settings.values) append(out, key, setting);
     return out + "}";
   }
 
+ private:
   void append(std::string& out, const std::string& key, const Setting& setting) const {
     const auto* table = std::get_if<std::vector<Entry>>(&setting.value);
     if (table != nullptr && table->empty()) return;
+    if (left_out_ != nullptr && (is_merged(key) || contains(*left_out_, key))) return;
     // A default may mean more than its value: `serves_at_least`, `interval` of heartbeats.
-    out += key + (setting.is_default ? "?" : "=");
+    out += key + (setting.is_default && left_out_ == nullptr ? "?" : "=");
     if (!setting.crew.name.empty()) out += "by(" + setting.crew.name + " ";
     std::visit([&](const auto& value) { append_value(out, value); }, setting.value);
     if (!setting.crew.name.empty()) out += ")";
@@ -89,12 +93,17 @@ class Meaning {
     }
   }
 
-  std::map<std::uint32_t, std::string> doubts_;  ///< by place
+  std::map<std::uint32_t, std::string> doubts_;         ///< by place
+  const std::vector<std::string>* left_out_ = nullptr;  ///< null: for the hash
   const Settings* last_ = nullptr;
   std::string text_;  ///< of its keys that are not derived
 };
 
 }  // namespace
+
+std::string meaning_of(const Settings& settings, const std::vector<std::string>& left_out) {
+  return Meaning(left_out).of(settings);
+}
 
 std::string meaning_hash(const std::vector<ResolvedSection>& sections,
                          const std::vector<Doubt>& doubts, const std::string& currency) {

@@ -12,4 +12,8 @@ namespace nines {
 std::string meaning_hash(const std::vector<ResolvedSection>& sections,
                          const std::vector<Doubt>& doubts, const std::string& currency);
 
+/// A text that two maps share exactly if they have the same values, given or by default, but for
+/// the keys of `left_out` at any depth.
+std::string meaning_of(const Settings& settings, const std::vector<std::string>& left_out);
+
 }  // namespace nines

@@ -132,7 +132,14 @@ Loaded loaded_from(Source source, Node node, NamedFiles files, Diagnostics diagn
                         : fmt::format("the file is {}; expected a topology", root.described()),
                     "begin with 'nines: 1' and see `nines schema`");
   }
-  if (root.kind != Node::Kind::map) {
+  const bool is_for_class =
+      root.find("nines-lesson") != nullptr || root.find("nines-homework") != nullptr;
+  if (is_for_class) {
+    diagnostics.add(root.entries.front().key.place,
+                    "the file is a lesson or homework; expected a topology",
+                    "nines-gui plays a lesson, and `nines lesson check` marks homework");
+  }
+  if (root.kind != Node::Kind::map || is_for_class) {
     loaded.diagnostics = diagnostics.sorted();
     return loaded;
   }

@@ -72,7 +72,7 @@ SummaryLine judged(const Teller& teller, const ObjectiveEstimate& o) {
         gate ? say("; --check allows {:.10g}", "; --check 허용치 {:.10g}", 100.0 - 100.0 * *gate)
              : "";
     return {{},
-            say("MISSED in {}", "미달, {}", odds_of(teller, missed)) +
+            say("MISSED in {}", "{} 미달", odds_of(teller, missed)) +
                 (missed < kSeldomMissed && gate
                      ? say("; --check asks for {}", "; --check 기준 {}", say.target(*gate))
                      : allowed) +

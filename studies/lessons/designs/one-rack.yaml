@@ -1,0 +1,13 @@
+nines: 1
+title: Two servers in one rack
+types:
+  server: {failures: {any: {availability: 99.9 %, mttr: 8h}}}
+domains:
+  rack-1: {failures: {power: {availability: 99.95 %, mttr: 4h}}}
+components:
+  users: {kind: client}
+  web-[1..2]: {kind: node, type: server, domain: rack-1}
+groups:
+  web: {policy: active_active, members: web-*}
+services:
+  shop: {from: users, through: [web]}

@@ -1,0 +1,9 @@
+nines: 1
+title: Two parts in parallel
+components:
+  users: {kind: client}
+  web-[1..2]: {kind: node, failures: {any: {availability: 99 %}}}
+groups:
+  web: {policy: active_active, members: web-*}
+services:
+  shop: {from: users, through: [web]}

@@ -1,0 +1,15 @@
+nines: 1
+title: A rack for each tier
+types:
+  server: {failures: {any: {availability: 99.9 %, mttr: 8h}}}
+domains:
+  rack-[1..2]: {failures: {power: {availability: 99.95 %, mttr: 4h}}}
+components:
+  users: {kind: client}
+  web-[1..2]: {kind: node, type: server, domain: rack-1}
+  db-[1..2]: {kind: node, type: server, domain: rack-2}
+groups:
+  web: {policy: active_active, members: web-*}
+  db: {policy: active_active, members: db-*}
+services:
+  shop: {from: users, through: [web, db]}

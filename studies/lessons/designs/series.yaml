@@ -1,0 +1,11 @@
+nines: 1
+title: Two parts in series
+components:
+  users: {kind: client}
+  web-1: {kind: node, failures: {any: {availability: 99 %}}}
+  db-1: {kind: node, failures: {any: {availability: 99 %}}}
+groups:
+  web: {policy: active_active, members: web-*}
+  db: {policy: active_active, members: db-*}
+services:
+  shop: {from: users, through: [web, db]}

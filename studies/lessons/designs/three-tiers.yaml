@@ -1,0 +1,13 @@
+nines: 1
+title: Three tiers
+components:
+  users: {kind: client}
+  lb-1: {kind: load_balancer, failures: {any: {availability: 99.95 %}}}
+  web-1: {kind: node, failures: {any: {availability: 99 %}}}
+  db-1: {kind: node, failures: {any: {availability: 99.5 %}}}
+groups:
+  edge: {policy: active_active, members: lb-*}
+  web: {policy: active_active, members: web-*}
+  db: {policy: active_active, members: db-*}
+services:
+  shop: {from: users, through: [edge, web, db]}

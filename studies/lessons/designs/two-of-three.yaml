@@ -1,0 +1,9 @@
+nines: 1
+title: Two of three
+components:
+  users: {kind: client}
+  web-[1..3]: {kind: node, failures: {any: {availability: 99 %}}}
+groups:
+  web: {policy: active_active, members: web-*, need: 2}
+services:
+  shop: {from: users, through: [web]}

@@ -1,0 +1,157 @@
+// Exercises of the kind that textbooks of reliability set, each as a pupil types it, beside the
+// formula of its solution. The formulas are those of Trivedi and Bobbio, "Reliability and
+// Availability Engineering" (2017): block diagrams, networks, and Markov models of availability.
+// The figures are ours.
+#include <cmath>
+
+#include <gtest/gtest.h>
+
+#include "engine/base/lists.hpp"
+#include "studies/lesson/seen.hpp"
+#include "topologies/loading/load.hpp"
+
+namespace nines::test::textbook_test {
+namespace {
+
+constexpr double kHour_s = 3600.0;
+
+struct Problem {
+  const char* name;
+  std::string text;
+  const char* figure;
+  double solution;
+};
+
+std::string part(const std::string& name, const std::string& mode, const std::string& more = "") {
+  return "  " + name + ": {kind: node, failures: {f: {" + mode + "}}" + more + "}\n";
+}
+std::string of(const std::string& name, const std::string& percent, const std::string& more = "") {
+  return part(name, "availability: " + percent + " %", more);
+}
+/// Groups g1, g2 and so on, by their members; the service passes the first `in_series` of them.
+std::string design(const std::string& parts, const std::vector<std::string>& groups,
+                   const std::string& more = "", std::size_t in_series = 9) {
+  std::string text = "nines: 1\ncomponents:\n  u: {kind: client}\n" + parts + "groups:\n";
+  std::vector<std::string> names;
+  for (const std::string& members : groups) {
+    names.push_back("g" + std::to_string(names.size() + 1));
+    text += "  " + names.back() + ": {policy: active_active, members: " + members + "}\n";
+  }
+  return text + "services: {s: {from: u, through: [" + joined(first_of(names, in_series), ", ") +
+         "]}}\n" + more;
+}
+
+double either(double a, double b) { return 1 - (1 - a) * (1 - b); }
+double k_of_n(int k, int n, double a) {
+  double sum = 0.0;
+  double ways = 1.0;
+  for (int down = 0; down <= n - k; ways *= (n - down) / (down + 1.0), ++down)
+    sum += ways * std::pow(a, n - down) * std::pow(1 - a, down);
+  return sum;
+}
+
+std::vector<Problem> single_parts() {
+  const auto one = [](const char* mode) { return design(part("a", mode), {"a"}); };
+  const std::string modes = design(
+      "  a: {kind: node, failures: {x: {mttf: 500h, mttr: 1h}, y: {mttf: 8000h, mttr: 24h}}}\n",
+      {"a"});
+  return {{"MTBF and MTTR", one("mttf: 1200h, mttr: 6h"), "availability", 1200.0 / 1206},
+          {"downtime of three nines", one("availability: 99.9 %"), "downtime", 0.001 * kYear_s},
+          {"downtime of five nines", one("availability: 99.999 %"), "downtime", 0.00001 * kYear_s},
+          {"MTBF for a target", one("availability: 99.95 %, mttr: 4h"), "mtbf",
+           4 * kHour_s * 0.9995 / 0.0005},
+          {"failures in time", one("fit: 25000, mttr: 48h"), "availability", 40000.0 / 40048},
+          {"annual failure rate", one("afr: 4 %, mttr: 1d"), "mtbf", -kYear_s / std::log(0.96)},
+          {"outages a year", one("mttf: 720h, mttr: 10h"), "outages", kYear_s / (730 * kHour_s)},
+          {"two failure modes", modes, "availability", 1 / (1 + 1.0 / 500 + 24.0 / 8000)}};
+}
+
+std::vector<Problem> block_diagrams() {
+  const std::string abc = of("a", "95") + of("b", "90") + of("c", "99");
+  const std::string chain =
+      design(part("a", "mttf: 1000h, mttr: 2h") + part("b", "mttf: 4000h, mttr: 8h"), {"a", "b"});
+  const std::string pair = design(part("a-[1..2]", "mttf: 1000h, mttr: 10h"), {"a-*"});
+  const std::string four = of("a-[1..2]", "90") + of("b-[1..2]", "80");
+  const auto k_of = [](int k, int n, const char* percent) {
+    return design(of("a-[1.." + std::to_string(n) + "]", percent),
+                  {"a-*, need: " + std::to_string(k)});
+  };
+  return {
+      {"three in series", design(abc, {"a", "b", "c"}), "availability", 0.95 * 0.9 * 0.99},
+      {"ten in series", k_of(10, 10, "99.9"), "availability", std::pow(0.999, 10)},
+      {"MTBF in series", chain, "mtbf", kHour_s / (1.0 / 1000 + 1.0 / 4000)},
+      {"two in parallel", k_of(1, 2, "98"), "availability", 0.9996},
+      {"three unlike in parallel", design(abc, {"[a, b, c]"}), "availability",
+       1 - 0.05 * 0.1 * 0.01},
+      {"outage of a pair", pair, "mttr", 5 * kHour_s},
+      {"MTBF of a pair", pair, "mtbf", (1000 + 1000.0 * 1000 / (2 * 10)) * kHour_s},
+      {"a pair and one in series", design(abc, {"[a, b]", "c"}), "availability",
+       either(0.95, 0.9) * 0.99},
+      {"each part doubled", design(four, {"a-*", "b-*"}), "availability", 0.99 * 0.96},
+      {"the chain doubled",
+       design(four, {"[g2, g3]", "[a-1, b-1], need: 2", "[a-2, b-2], need: 2"}, "", 1),
+       "availability", either(0.72, 0.72)},
+      {"two of three", k_of(2, 3, "95"), "availability", 3 * 0.95 * 0.95 - 2 * 0.95 * 0.95 * 0.95},
+      {"two of three unlike", design(abc, {"[a, b, c], need: 2"}), "availability",
+       0.95 * 0.9 + 0.95 * 0.99 + 0.9 * 0.99 - 2 * 0.95 * 0.9 * 0.99},
+      {"three of five", k_of(3, 5, "90"), "availability", 0.99144},
+      {"eight of ten", k_of(8, 10, "97"), "availability", k_of_n(8, 10, 0.97)},
+      {"two of three with a voter",
+       design(of("a-[1..3]", "95") + of("v", "99.9"), {"a-*, need: 2", "v"}), "availability",
+       0.999 * k_of_n(2, 3, 0.95)},
+      {"three tiers",
+       design(of("l-[1..2]", "99.9") + of("w-[1..4]", "98") + of("d-[1..2]", "99.5"),
+              {"l-*", "w-*, need: 3", "d-*"}),
+       "availability", either(0.999, 0.999) * k_of_n(3, 4, 0.98) * either(0.995, 0.995)}};
+}
+
+std::vector<Problem> dependent_parts() {
+  const auto feeds = [](const char* names) {
+    return std::string("domains: {'") + names + "': {failures: {f: {availability: 99.8 %}}}}\n";
+  };
+  std::string bridge = "links:\n";
+  for (const char* ends : {"u, x", "u, y", "x, y", "x, a", "y, a"}) {
+    bridge += std::string("  ") + ends[0] + ends[3] + ": {between: [" + ends +
+              "], failures: {f: {availability: 90 %}}}\n";
+  }
+  const std::string mode = "mttf: 100h, mttr: 10h, repair: {crew: ops}";
+  const std::string crew = "crews: {ops: {size: 1}}\n";
+  constexpr double kRatio = 0.1;  // of the rates of failure and repair
+  constexpr double kLink = 0.9;
+  return {
+      {"one power feed", design(of("a-[1..2]", "99", ", domain: p"), {"a-*"}, feeds("p")),
+       "availability", 0.998 * 0.9999},
+      {"a feed for each",
+       design(of("a-[1..2]", "99", ", domain: {spread: [p-1, p-2]}"), {"a-*"}, feeds("p-[1..2]")),
+       "availability", either(0.998 * 0.99, 0.998 * 0.99)},
+      {"either of two feeds",
+       design(of("a", "99", ", needs_any: [p-1, p-2]"), {"a"}, feeds("p-[1..2]")), "availability",
+       0.99 * either(0.998, 0.998)},
+      {"the bridge",
+       design("  a: {kind: node}\n  x: {kind: switch}\n  y: {kind: switch}\n", {"a"}, bridge),
+       "availability",
+       2 * std::pow(kLink, 2) + 2 * std::pow(kLink, 3) - 5 * std::pow(kLink, 4) +
+           2 * std::pow(kLink, 5)},
+      {"a pair with one repairer", design(part("a-[1..2]", mode), {"a-*"}, crew), "availability",
+       (1 + 2 * kRatio) / (1 + 2 * kRatio + 2 * kRatio * kRatio)},
+      {"two of three with one repairer", design(part("a-[1..3]", mode), {"a-*, need: 2"}, crew),
+       "availability",
+       (1 + 3 * kRatio) / (1 + 3 * kRatio + 6 * kRatio * kRatio + 6 * kRatio * kRatio * kRatio)}};
+}
+
+TEST(Textbook, ExercisesAreSolvedExactly) {
+  std::vector<Problem> all = single_parts();
+  append(all, block_diagrams());
+  append(all, dependent_parts());
+  EXPECT_EQ(all.size(), 30U);
+  for (const auto& [name, text, figure, solution] : all) {
+    const Loaded loaded = load_topology(name, text, {});
+    ASSERT_TRUE(loaded.topology) << render(loaded.diagnostics, loaded.source);
+    const Seen seen = long_run_of(*loaded.topology, false);
+    EXPECT_FALSE(seen.simulated) << name;
+    EXPECT_NEAR(seen.numbers.at(figure), solution, 1e-9 * solution) << name;
+  }
+}
+
+}  // namespace
+}  // namespace nines::test::textbook_test
