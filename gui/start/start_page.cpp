@@ -32,7 +32,10 @@ void compose_recent(Poster& poster, const QModelIndex& row) {
   };
   poster.rule({-kSpace, -6}, poster.width() + 2 * kSpace);
   poster.write(cut(file.fileName(), third), file.exists() ? Poster::Ink{} : soft, {}, third);
-  poster.write(cut(QDir::toNativeSeparators(file.path()), third), soft, {third, 0}, third);
+  const QString home = QDir::homePath() + "/";
+  const QString folder =
+      file.filePath().startsWith(home) ? "~" + file.path().mid(home.size() - 1) : file.path();
+  poster.write(cut(QDir::toNativeSeparators(folder), third), soft, {third, 0}, third);
   poster.write(file.exists() ? file.lastModified().date().toString(Qt::ISODate)
                              : StartPage::tr("not found; a click removes it"),
                soft, {2 * third, 0}, third);

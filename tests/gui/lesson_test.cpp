@@ -138,7 +138,8 @@ TEST_F(Teaching, APupilWorksAloneAndHandsIn) {
   press("next");
   press_on("server-1", "exercise-twin");
   press("check");
-  EXPECT_EQ(goals(), "At least 99.9 % available: 99.9446 %; At most 15,000 EUR: 14,000 EUR");
+  EXPECT_EQ(goals(),
+            "At least 99.9 % available; now 99.9446 %; At most 15,000 EUR; now 14,000 EUR");
   press("next");
   w.lesson().answer(0);
   press("deed");
@@ -151,7 +152,7 @@ TEST_F(Teaching, APupilWorksAloneAndHandsIn) {
   press("next");
   press_on("domain:site-1", "exercise-twin");
   press("check");
-  EXPECT_TRUE(goals().ends_with("At most 22,000 EUR: 28,000 EUR")) << goals();
+  EXPECT_TRUE(goals().ends_with("At most 22,000 EUR; now 28,000 EUR")) << goals();
   press("previous");
   press("next");  // the drawing is as it was left
   press_on("server-2", "exercise-delete");
@@ -173,6 +174,27 @@ TEST_F(Teaching, APupilWorksAloneAndHandsIn) {
   EXPECT_EQ(handed_in.name, "Kim <b>");
   EXPECT_TRUE(marked(lesson.steps[4], handed_in.attempts[4], false).is_right);
   EXPECT_TRUE(handed_in.attempts[3].saw_solution);
+}
+
+TEST_F(Teaching, AFaultIsFoundAndMendedWithTheMouse) {
+  MainWindow& w = window();
+  w.begin_lesson(lesson_paths()[12]);
+  for (int step = 1; step < 4; ++step) w.lesson().next();
+  settle();
+  const auto click = [&](QPointF at, Qt::KeyboardModifiers keys) {
+    QTest::mouseClick(w.canvas().viewport(), Qt::LeftButton, keys, w.canvas().mapFromScene(at));
+  };
+  const auto rack = [&](const char* name) { return w.scene().areas().at(name)->box(); };
+  click(place_of("files-1"), {});
+  click(rack("domain:rack-2").topLeft() + QPointF(30, 16), Qt::ControlModifier);
+  press("check");
+  EXPECT_EQ(goals(), "Select all single points of failure: rack-2 and files-1");
+  press("next");
+  for (const auto& [part, to] :
+       {std::pair("web-2", "domain:rack-2"), std::pair("db-1", "domain:rack-1")})
+    drag(place_of(part), {rack(to).center().x(), place_of(part).y()});
+  press("check");
+  EXPECT_TRUE(w.lesson().progress().marking().value_or(Marking{}).is_right) << goals();
 }
 
 TEST_F(Teaching, TheFirstAnswerCountsAndNoExerciseIsLostUnasked) {

@@ -74,6 +74,7 @@ int main(int argc, char** argv) {
   const QStringList arguments = QApplication::arguments().mid(1);
   const QString folder = arguments.value(0, ".");
   const QTemporaryDir settings;
+  qputenv("HOME", settings.path().toUtf8());  // no picture shows a folder of this machine
   MainWindow window(settings.path());
   window.ask_about_changes = [] { return MainWindow::Answer::discard; };
   window.show();

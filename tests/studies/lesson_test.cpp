@@ -305,7 +305,7 @@ TEST_F(Lessons, MarkHomeworkInBatch) {
              "1 hint)\n");
   EXPECT_HAS(marks.out,
              "lee.yaml: 0 of 1\n  ✗ 3. Three: a design of 3 parts\n      ✗ At least 99.885 % "
-             "available: 99.88 %\n");
+             "available; now 99.88 %\n");
   EXPECT_HAS(nines("lesson check --csv " + path + " " + files).out,
              "kim.yaml,'=Kim,2,3,4,0,switch,1,0,1,,,,,\r\n");
   EXPECT_EQ(nines("lesson check " + path + " " + write("park.yaml", three)).code, 0);

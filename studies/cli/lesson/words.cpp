@@ -200,7 +200,7 @@ std::vector<LessonWords::Line> LessonWords::design_goals(const Marking* marking)
     if (marking == nullptr || !marking->met.contains(word)) return lines.push_back({text});
     const Seen& seen = marking->seen;
     const bool is_met = marking->met.at(word);
-    if (has != nullptr) text += ": " + figure(has, seen);
+    if (has != nullptr) text += say_("; now {}", ", 현재 {}", figure(has, seen));
     if (seen.simulated && std::string_view(word) == "availability") {
       const double target = goals.availability.value_or(0.0);
       text += seen.simulated->low < target && target < seen.simulated->high

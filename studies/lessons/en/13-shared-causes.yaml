@@ -22,7 +22,7 @@ steps:
     explanation: |
       0.9995 × 0.999999 = **{availability}**. The service is as good as its rack, however many servers it has.
   - title: A second rack
-    text: The same two servers now stand in a rack each.
+    text: Suppose that each of these two servers gets a rack of its own.
     question: How much of the downtime is left?
     answers:
       - {text: about half, from: 0.25}

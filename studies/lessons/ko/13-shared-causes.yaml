@@ -22,7 +22,7 @@ steps:
     explanation: |
       0.9995 × 0.999999 = **{availability}**. 서버가 아무리 많아도 가용성은 랙을 넘지 못합니다.
   - title: 두 번째 랙
-    text: 같은 서버 두 대를 서로 다른 랙에 둡니다.
+    text: 이 서버 두 대를 서로 다른 랙에 둔다고 가정합니다.
     question: 중단 시간은 얼마나 남습니까?
     answers:
       - {text: 절반쯤, from: 0.25}
