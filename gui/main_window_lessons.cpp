@@ -164,18 +164,19 @@ void MainWindow::make_lesson_actions() {
     });
   };
   add_action(
-      "pack-lesson", "", {}, [] { return tr("Save as &one file…"); },
+      "pack-lesson", "", QKeySequence("Ctrl+Alt+S"), [] { return tr("Save as &one file…"); },
       [=, this] {
         save_of_lesson(tr("Save as one file"), "-packed.yaml", tr("Lessons (*.yaml)"), pack);
       });
   add_action(
-      "handout", "", {}, [] { return tr("Save the &handout…"); },
+      "handout", "", QKeySequence("Ctrl+Alt+H"), [] { return tr("Save the &handout…"); },
       [=, this] {
         save_of_lesson(tr("Save the handout"), "-handout.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
                        handout);
       });
   add_action(
-      "notes", "", {}, [] { return tr("Save the &notes for the teacher…"); },
+      "notes", "", QKeySequence("Ctrl+Alt+N"),
+      [] { return tr("Save the &notes for the teacher…"); },
       [=, this] {
         save_of_lesson(tr("Save the notes"), "-notes.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
                        notes);

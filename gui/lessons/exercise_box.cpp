@@ -76,6 +76,7 @@ void ExerciseBox::show_exercise(const LessonStep& step, const Attempt& attempt,
       cli::LessonWords(step, language_of_window()).goals(marking);
   if (marking == nullptr && step.deed == Deed::find && step.judged_by != kFindCause)
     lines.back().text += utf8(tr(" (Ctrl and a click select more)"));
+  goals_->setAccessibleName(tr("Goals"));
   goals_->show_poster([lines](Poster& poster) { compose_goals(poster, lines); });
   figure_->setVisible(step.deed == Deed::calculate);
   figure_->setAccessibleName(tr("Your figure"));

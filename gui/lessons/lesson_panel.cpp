@@ -76,7 +76,7 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
     next_->setText(tr("Next"));
     do_->setText(tr("Run it"));
     text_->setAccessibleName(tr("Lesson"));
-    if (!active()) return;
+    if (!active()) return exercise_->show_exercise({}, {}, nullptr);  // its controls have names
     // A lesson that comes with the program has a text in each language.
     for (const QString& path : lesson_paths()) {
       const QString other =

@@ -6,6 +6,7 @@
 #include <QHelpEvent>
 #include <QRegularExpression>
 #include <QScrollBar>
+#include <QTimer>
 #include <QToolTip>
 
 namespace nines::gui {
@@ -147,7 +148,12 @@ void PosterView::mousePressEvent(QMouseEvent* event) {
   if (tip.click && event->button() == Qt::LeftButton) tip.click();
 }
 
-void PosterView::resizeEvent(QResizeEvent*) { compose(); }
+void PosterView::resizeEvent(QResizeEvent*) {
+  const int before = height();
+  compose();
+  // Qt does not lay out the viewport for a new height that comes of a resize.
+  if (height() != before) QTimer::singleShot(0, this, [this] { setViewportMargins({}); });
+}
 
 void PosterView::changeEvent(QEvent* event) {
   const QEvent::Type type = event->type();

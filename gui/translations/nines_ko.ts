@@ -1901,6 +1901,10 @@
         <source>The exercise gives no point after that.</source>
         <translation>정답을 보면 이 문제는 점수가 없습니다.</translation>
     </message>
+    <message>
+        <source>Goals</source>
+        <translation>목표</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LastPage</name>
