@@ -39,7 +39,7 @@ class LessonPanel final : public QWidget {
   /// What an attempt at an exercise is worth.
   void checked(const Attempt& attempt, Marking marking);
   void show_solution(const Marking& solution);
-  /// The design on the canvas is no longer the one that was checked.
+  /// Removes the marks of the goals, since the design has changed after its check.
   void forget_check();
 
  Q_SIGNALS:

@@ -16,9 +16,9 @@ class LessonShelf {
     QString copy;  ///< its path on the shelf
     QString path;  ///< to open: the file that it came from while that is a lesson, else the copy
   };
-  /// The last one that was opened comes first.
+  /// The most recently opened lesson comes first.
   std::vector<Kept> all() const;
-  /// In place of one from the same file, or with the same title and author. A shelf that cannot be
+  /// Replaces a lesson from the same file, or of the same title and author. A shelf that cannot be
   /// written keeps nothing.
   void keep(const Lesson& lesson) const;
 

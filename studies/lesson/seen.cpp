@@ -43,7 +43,7 @@ std::vector<std::string> largest_causes(const Sets& sets, Share share_of) {
   return names;
 }
 
-/// None: the topology is no Markov chain, or one that takes more than a moment.
+/// None: the topology is no Markov chain, or its chain has too many states.
 std::optional<Seen> solved_exactly(const Prepared& topology, const std::atomic<bool>& stopped) {
   const System& system = topology.system();
   const auto by_the_clock = [](const LawPtr& law) { return law->goes_by_the_clock(); };

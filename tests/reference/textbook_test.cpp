@@ -1,7 +1,6 @@
 // Exercises of the kind that textbooks of reliability set, each as a pupil types it, beside the
-// formula of its solution. The formulas are those of Trivedi and Bobbio, "Reliability and
-// Availability Engineering" (2017): block diagrams, networks, and Markov models of availability.
-// The figures are ours.
+// closed form of its solution: block diagrams, a network, and birth-death chains. The figures are
+// ours.
 #include <cmath>
 
 #include <gtest/gtest.h>
