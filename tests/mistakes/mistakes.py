@@ -44,7 +44,8 @@ SUITES = {
     "models_tests": "-Generated*:Textbook*:*SimulationAndChainAgree*:HealthCheckLaw*", "exact_tests": "-Diagram*",
     "topologies_tests": "*", "study_tests": "-Docs*",
     "studies_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
-    "cli_tests": "*", "lesson_tests": "*", "playback_tests": "*", "drawing_tests": "*", "gui_tests": "-Running*:EventLoop*:Program*",
+    "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "playback_tests": "*", "drawing_tests": "*",
+    "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95
 LONGEST_S = 60.0  # for a test of which it is not known how long it takes
