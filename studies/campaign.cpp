@@ -101,7 +101,7 @@ class Worker final : public BlockWorker {
     observer_.close(simulator_.moment());
     tally_.close(simulator_.moment(), tallied_);
     if (!costs_.idle()) {
-      costs_.close(simulator_.now(), observer_.down_s(), observer_.failed_requests(),
+      costs_.close(simulator_.now(), observer_.priced_down_s(), observer_.failed_requests(),
                    tally_.lost_writes(), tallied_.costs);
     }
     // Outages of this horizon that it cuts off: followed until the objective is met or missed.

@@ -74,6 +74,12 @@ void find_interval_with_copies(Difference& d) {
   d.from_both = !std::isfinite(apart.high - apart.low);
 }
 
+double priced_downtime_in(const CompiledService& service, const ServiceSummary& sums) {
+  if (!service.priced_hours) return sums.down.x;
+  const auto priced = sums.figures.find(kPricedDowntime);
+  return priced == sums.figures.end() ? 0.0 : priced->second.at(0).x;
+}
+
 double lost_writes_in(const System& system, const RunsSummary& block) {
   double lost = 0.0;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
@@ -207,7 +213,8 @@ void BlockSeries::add_copies(const System& system, const RunsSummary& block) {
   add_means(system, block, of_copies_);
   double damage = system.costs.lost_write * lost_writes_in(system, block);
   for (std::size_t s = 0; s < system.costs.downtime_per_s.size(); ++s) {
-    damage += system.costs.downtime_per_s[s] * block.services[s].down.x;
+    damage +=
+        system.costs.downtime_per_s[s] * priced_downtime_in(system.services[s], block.services[s]);
     damage += system.costs.failed_request[s] * block.services[s].unserved.x;
   }
   damage_.push_back(damage * kYear_s / block.observed_s);

@@ -375,16 +375,23 @@ void estimate_sessions(const CompiledSessions& sessions, const RunsSummary& summ
   if (begun > 0) out.session_lost = scaled(per_run, 1.0 / begun);
 }
 
-/// The same availability where only some hours of the week count.
-FigureEstimate in_service_hours(const System& system, const RunsSummary& summary,
-                                const ServiceSummary& service, double counted_s,
-                                double confidence) {
-  const auto seen = service.figures.find(std::string(kAvailabilityInServiceHours.key));
+/// The downtime of a run in some hours of the week, which the runs have summed up under `key`.
+Estimate downtime_in_hours(const System& system, const RunsSummary& summary,
+                           const ServiceSummary& service, std::string_view key, double confidence) {
+  const auto seen = service.figures.find(std::string(key));
   ServiceSummary of_hours;
   if (seen != service.figures.end()) of_hours.down = seen->second.at(0);
   of_hours.unseen_s = service.unseen_s;
   of_hours.runs_with_downtime = of_hours.down.added;
-  const Estimate down_s = mean_downtime(system, summary, of_hours, confidence);
+  return mean_downtime(system, summary, of_hours, confidence);
+}
+
+/// The same availability where only some hours of the week count.
+FigureEstimate in_service_hours(const System& system, const RunsSummary& summary,
+                                const ServiceSummary& service, double counted_s,
+                                double confidence) {
+  const Estimate down_s =
+      downtime_in_hours(system, summary, service, kAvailabilityInServiceHours.key, confidence);
   return {&kAvailabilityInServiceHours,
           map_falling(down_s, [&](double x) { return 1.0 - std::min(1.0, x / counted_s); }),
           {}};
@@ -509,6 +516,10 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   }
   if (compiled.sessions) estimate_sessions(*compiled.sessions, summary, service, confidence, out);
   out.figures = followed(system, service, summary.followed, confidence);
+  if (compiled.priced_hours) {
+    out.priced_downtime_per_year_s =
+        scaled(downtime_in_hours(system, summary, service, kPricedDowntime, confidence), per_year);
+  }
   if (campaign.questions.hours && !out.part_of) {
     const ServiceHours& hours = *campaign.questions.hours;
     constexpr double kWeek_s = 7 * 86400.0;  // in the long run

@@ -100,6 +100,8 @@ struct ServiceEstimates {
   Estimate availability;
   Estimate nines;  ///< infinite where no downtime was seen
   Estimate downtime_per_year_s;
+  /// The part of the downtime that has a price. None: all hours have the same price.
+  std::optional<Estimate> priced_downtime_per_year_s = {};
   Quantiles downtime_quantiles_s;  ///< of one run, scaled to a year
   double largest_downtime_s = 0.0;
   Estimate outages_per_year;
@@ -133,6 +135,11 @@ struct ServiceEstimates {
   std::vector<SeldomSeen> seldom;  ///< see note_seldom_seen; empty: none, or nobody has looked
   bool explained = false;          ///< by its cut sets, which are all known: nothing is unseen
 };
+
+/// The downtime of a year that `downtime_cost` is paid for.
+inline Estimate priced_downtime_s(const ServiceEstimates& service) {
+  return service.priced_downtime_per_year_s.value_or(service.downtime_per_year_s);
+}
 
 /// Whether most runs have an outage, but a few make most of its downtime: less than half of the
 /// runs, and less than a hundred. Rarer, longer outages may be missing then, and the interval is

@@ -4,6 +4,14 @@
  <context>
   <name>Library</name>
   <message>
+   <source>Time from the start of a run until the members are ordered. They serve after `start`.</source>
+   <translation>실행 시작부터 구성원을 주문할 때까지의 시간. 구성원은 `start`가 지난 뒤 요청을 처리합니다.</translation>
+  </message>
+  <message>
+   <source>Times from which there are more members at least, whatever the load is.</source>
+   <translation>부하와 관계없이 구성원 수 하한이 늘어나는 시점.</translation>
+  </message>
+  <message>
    <source>Two servers that are patched in turn</source>
    <translation>번갈아 패치하는 서버 2대</translation>
   </message>
@@ -154,6 +162,10 @@
   <message>
    <source>about hdfs-three-copies</source>
    <translation>데이터의 복제본은 세 개이지만 요청 경로는 네임 노드를 지납니다. 실제 중단 원인이 무엇인지 확인하세요.</translation>
+  </message>
+  <message>
+   <source>A larger `least` from a time on, in all hours: members that are bought at a date.</source>
+   <translation>어느 시점부터 모든 시간대에 적용하는 더 큰 `least`. 정해진 날짜에 구매하는 구성원을 나타냅니다.</translation>
   </message>
   <message>
    <source>A partition of Kafka, acks=all, min.insync.replicas=2</source>
@@ -434,6 +446,10 @@
   <message>
    <source>about two-and-two</source>
    <translation>단일 장애점이 없는 가장 작은 구성입니다. 고장이 겹칠 때만 중단됩니다.</translation>
+  </message>
+  <message>
+   <source>Smallest number of members from then on. Default: all members.</source>
+   <translation>이 시점부터의 구성원 수 하한. 기본값: 모든 구성원.</translation>
   </message>
   <message>
    <source>Synchronous within a data centre, asynchronous to the other</source>
@@ -729,6 +745,10 @@
   <message>
    <source>one of mon, tue, wed, thu, fri, sat or sun</source>
    <translation>mon, tue, wed, thu, fri, sat, sun 가운데 하나</translation>
+  </message>
+  <message>
+   <source>Hours in which downtime costs `downtime_cost`. service_hours: only in the `service_hours` of the objectives, and not in their `maintenance` window. Default: all_hours.</source>
+   <translation>중단에 `downtime_cost`가 드는 시간대. service_hours: 목표의 `service_hours`에만 들고, `maintenance` 시간대에는 들지 않습니다. 기본값: all_hours.</translation>
   </message>
   <message>
    <source>Hours in which members are taken out, the first one at their beginning. Members that the work does not reach come first the next time, before the others.</source>
@@ -2791,8 +2811,8 @@
    <translation>구성원의 용량보다 많은 요청이 올 때의 동작: 요청이 대기열에서 기다립니다. 기본값: 용량만큼 처리하고 나머지는 바로 실패함.</translation>
   </message>
   <message>
-   <source>What is measured. use: how busy the members are, 100 % at most, like their processors. requests: what is asked of them, which may be more than they can do.</source>
-   <translation>측정하는 지표. use: 프로세서 사용률 같은 구성원의 사용률. 100%를 넘지 않습니다. requests: 구성원에게 오는 요청. 용량보다 많을 수 있습니다.</translation>
+   <source>What is measured. use: how busy the members are, 100 % at most, like their processors. requests: what is asked of them, which may be more than they can do. schedule: nothing; the group has as many members as `least`, `schedule` and `stages` say.</source>
+   <translation>측정하는 지표. use: 프로세서 사용률 같은 구성원의 사용률. 100%를 넘지 않습니다. requests: 구성원에게 오는 요청. 용량보다 많을 수 있습니다. schedule: 측정하지 않습니다. 구성원 수는 `least`, `schedule`, `stages`로 정해집니다.</translation>
   </message>
   <message>
    <source>What the component has room for as a host: of `runs_on`. Those that find no room wait. Without this key there is no bound.</source>
@@ -2815,8 +2835,12 @@
    <translation>요청을 한 번만 보냄</translation>
   </message>
   <message>
-   <source>one of use or requests</source>
-   <translation>use, requests 가운데 하나</translation>
+   <source>one of use, requests or schedule</source>
+   <translation>use, requests, schedule 가운데 하나</translation>
+  </message>
+  <message>
+   <source>one of all_hours or service_hours</source>
+   <translation>all_hours, service_hours 가운데 하나</translation>
   </message>
   <message>
    <source>they are back at once</source>

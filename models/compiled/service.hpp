@@ -12,6 +12,8 @@
 
 namespace nines {
 
+class ServiceHours;
+
 /// What observers need to know of the sessions of a service.
 struct CompiledSessions {
   MeasureId lost{};
@@ -95,6 +97,8 @@ struct CompiledService {
   /// Groups whose use the same evaluation tells, and the first of its numbers: see `GroupUse`.
   std::vector<std::pair<const CompiledGroup*, std::uint32_t>> uses = {};
   std::optional<CompiledSessions> sessions;
+  /// The hours in which downtime has its price. Null: all hours.
+  std::shared_ptr<const ServiceHours> priced_hours = {};
   Support support;
   /// What it may wait for while nothing is down.
   struct Wait {

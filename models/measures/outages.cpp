@@ -33,7 +33,7 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       causes_(model, services, cuts_),
       unavailable_(questions_.part_s),
       slow_(questions_.part_s),
-      down_s_(services.size(), 0.0) {
+      priced_down_s_(services.size(), 0.0) {
   for (std::size_t i = 0; i < services.size(); ++i) {
     service_of_signal_[index(services[i].available)] = static_cast<std::int32_t>(i);
     wholes_ += services[i].part_of ? 0 : 1;
@@ -136,6 +136,8 @@ void OutageObserver::comes_up(double t_s, std::size_t service, bool cut_off) {
   const double length_s = t_s - watch.since_s;
   watch.downtime_s += length_s;
   if (questions_.hours) watch.counted_s += counted_s(watch.since_s, t_s);
+  if (const auto& priced = services_[service].priced_hours)
+    watch.priced_s += priced->counted_s(watch.since_s, t_s);
   if (unavailable_.asked()) add_to_parts(watch, t_s);
   watch.by_cause[watch.cause] += t_s - watch.cause_since_s;
   watch.kept.settle(t_s, watch.by_set);
@@ -431,11 +433,12 @@ void OutageObserver::close(const Moment& moment) {
   for (const std::uint32_t i : with_load_) close_load(moment.t_s, i);
   count_miss(0, Miss::judged);
   judge_requests();
-  std::ranges::fill(down_s_, 0.0);
+  std::ranges::fill(priced_down_s_, 0.0);
   for (const std::uint32_t i : touched_) {
     Watch& watch = watches_[i];
     ServiceSummary& sums = all.services[i];
-    down_s_[i] = watch.downtime_s;
+    priced_down_s_[i] = services_[i].priced_hours ? watch.priced_s : watch.downtime_s;
+    if (watch.priced_s > 0) sums.figures[kPricedDowntime][0].add(watch.priced_s, 0.0);
     const auto outages = static_cast<double>(watch.outages);
     if (watch.outages > 0 && moment.t_s > watch.since_s) {
       sums.between_s.add(run_, moment.t_s - watch.since_s, true);
@@ -476,7 +479,7 @@ void OutageObserver::add_outcomes(RunsSummary& all) const {
   for (std::uint32_t i = 0; i < services_.size(); ++i) {
     const Watch& watch = watches_[i];
     if (services_[i].part_of) continue;
-    all.outcomes.push_back({run_, i, down_s_[i], watch.touched ? watch.outages : 0,
+    all.outcomes.push_back({run_, i, watch.downtime_s, watch.touched ? watch.outages : 0,
                             watch.touched ? watch.longest_s : 0.0, loads_[i].unserved});
   }
 }

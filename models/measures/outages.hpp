@@ -62,6 +62,8 @@ using ResponseWeights = std::map<double, std::array<double, Spans::kGroups>>;
 inline constexpr const char* kFailedByCause = "failed_requests_by_cause";
 /// Key of the downtime, by the origin of what began it: see Model::origins.
 inline constexpr const char* kDownByOrigin = "downtime_by_origin";
+/// Key of the downtime in the `priced_hours` of a service that has such hours.
+inline constexpr const char* kPricedDowntime = "priced_downtime";
 
 /// Key of the part of the downtime in which a crew is waited for, by how far it is: `WorkState`.
 inline constexpr const char* kDownByWork = "downtime_by_work";
@@ -180,8 +182,8 @@ class OutageObserver final : public Observer {
   void close(const Moment& moment);
   /// When that will be decided; 0 if nothing is open.
   double decided_by_s() const;
-  /// Downtime in the run that was closed last, by service.
-  const std::vector<double>& down_s() const { return down_s_; }
+  /// Downtime that has a price, in the run that was closed last, by service.
+  const std::vector<double>& priced_down_s() const { return priced_down_s_; }
   /// Requests that were not served in that run, by service.
   const std::vector<double>& failed_requests() const { return failed_requests_; }
   /// What was seen since the last call.
@@ -207,6 +209,7 @@ class OutageObserver final : public Observer {
     double since_s = 0.0;         ///< of the state
     double downtime_s = 0.0;
     double counted_s = 0.0;  ///< of that, in service hours
+    double priced_s = 0.0;   ///< of that, in the priced hours of the service
     double longest_s = 0.0;
     std::vector<double> counted_by_part_s;  ///< where parts of runs are asked for
     std::uint64_t outages = 0;
@@ -280,7 +283,7 @@ class OutageObserver final : public Observer {
   std::map<std::size_t, double> undecided_;  ///< services down at the horizon, and since when
   std::uint32_t run_ = 0;
   double opened_s_ = 0.0;
-  std::vector<double> down_s_;  ///< by service, of the last run
+  std::vector<double> priced_down_s_;  ///< by service, of the last run
   std::vector<double> failed_requests_ = std::vector<double>(services_.size());  ///< likewise
   std::unique_ptr<RunsSummary> summary_;
 };

@@ -44,6 +44,10 @@ std::vector<Parameter> service_hours_keys() {
               "`availability`.")};
 }
 
+bool is_priced_in_service_hours(const Settings& service) {
+  return service.has("downtime_cost_in") && service.text("downtime_cost_in") == "service_hours";
+}
+
 std::shared_ptr<const ServiceHours> ServiceHours::of(const Settings& objectives) {
   if (!objectives.has("service_hours") && !objectives.has("maintenance")) return nullptr;
   std::vector<bool> counts(kMinutesOfWeek, true);

@@ -12,6 +12,9 @@ namespace nines {
 /// The keys of objectives that say so.
 std::vector<Parameter> service_hours_keys();
 
+/// Whether downtime of a service costs nothing outside the service hours.
+bool is_priced_in_service_hours(const Settings& service);
+
 class ServiceHours {
  public:
   /// None: the objectives do not say when outages count, so that they always do.

@@ -31,8 +31,15 @@ class Scaling final : public Reaction {
     TimerId given_up = kNone<TimerId>;
     bool on_host = false;  ///< it starts when it has a host
   };
+  struct Stage {
+    int least = 0;
+    TimerId begins{};
+    LawId at{};
+  };
   struct Plan {
     std::vector<Member> members;
+    std::vector<Stage> stages;  ///< by time
+    bool by_schedule = false;
     EvaluationId use{};
     std::size_t first_of_use = 0;
     bool by_requests = false;
@@ -77,11 +84,11 @@ class Scaling final : public Reaction {
       context.set(plan_.asked, 0);
     }
     // A schedule has its effect at once.
-    const int now = context.cell(plan_.wanted);
+    const int now = plan_.by_schedule ? 0 : context.cell(plan_.wanted);
     context.set(plan_.wanted, std::clamp(now, std::min(least(context), plan_.most), plan_.most));
     replace(context);
     bring_or_take(context);
-    look(context);
+    if (!plan_.by_schedule) look(context);
     plan_.rent.pay(context);
   }
 
@@ -96,6 +103,13 @@ class Scaling final : public Reaction {
   }
 
   int least(const Reading& r) const {
+    int members = least_of_hour(r);
+    for (const Stage& stage : plan_.stages) {
+      if (!r.pending(stage.begins)) members = std::max(members, stage.least);
+    }
+    return members;
+  }
+  int least_of_hour(const Reading& r) const {
     for (const auto& [level, members] : plan_.least) {
       if (level == kNone<SignalId> || r.value(level)) return members;
     }
@@ -110,6 +124,8 @@ class Scaling final : public Reaction {
 
   /// A run begins with as many members as its first load asks for.
   void begin(Context& context) const {
+    for (const Stage& stage : plan_.stages) context.start(stage.begins, stage.at);
+    if (plan_.by_schedule) return;
     const double asked = GroupUse::read(context, plan_.use, plan_.first_of_use).asked;
     const auto enough = static_cast<int>(std::ceil(asked / plan_.target - kRounding));
     context.set(plan_.wanted, std::clamp(enough, least(context), plan_.most));
@@ -215,6 +231,16 @@ Parameter scaling_key() {
               parameter("days", Type::days, "Days of the week to which the entry applies.")
                   .by_default("mon-sun", "every day"),
               count("least", 1e6, "", "", "Smallest number of members then.").needed()}});
+  auto stage = std::make_shared<Record>(Record{
+      "stage",
+      "A larger `least` from a time on, in all hours: members that are bought at a date.",
+      {quantity(
+           "at", Dimension::duration,
+           "Time from the start of a run until the members are ordered. They serve after `start`.")
+           .needed()
+           .above_zero(),
+       count("least", 1e6, "", "",
+             "Smallest number of members from then on. Default: all members.")}});
   auto record = std::make_shared<Record>();
   record->name = "scaling";
   record->help =
@@ -230,9 +256,11 @@ Parameter scaling_key() {
       law_of_time("start", "Time from the decision until a new member serves.").needed(),
       quantity("fails_to_start", Dimension::fraction,
                "Share of the starts that fail, after all of that time. Then it starts anew."),
-      word("by", {"use", "requests"},
+      word("by", {"use", "requests", "schedule"},
            "What is measured. use: how busy the members are, 100 % at most, like their processors. "
-           "requests: what is asked of them, which may be more than they can do.")
+           "requests: what is asked of them, which may be more than they can do. "
+           "schedule: nothing; the group has as many members as `least`, `schedule` and `stages` "
+           "say.")
           .by_default("use", "Kubernetes 1.36, the usual metric is `cpu`"),
       quantity("metrics", Dimension::duration, "Time from one measurement to the next.")
           .by_default(
@@ -265,6 +293,8 @@ Parameter scaling_key() {
           .by_default("10 %", "Kubernetes 1.36, `--horizontal-pod-autoscaler-tolerance`"),
       table("schedule", schedule,
             "Hours in which there are more members at least, whatever the load is."),
+      table("stages", stage,
+            "Times from which there are more members at least, whatever the load is."),
       law_of_time("replaces_after",
                   "Time from the failure of a member until it is given up and a new one starts, as "
                   "in an Auto Scaling group of AWS. Without it the members wait for their repair."),
@@ -274,6 +304,32 @@ Parameter scaling_key() {
     if (key.key == "fails_to_start") key.high_open = true;
   }
   return record_of("scaling", record, record->help);
+}
+
+bool goes_by_schedule(const Settings& scaling) {
+  return scaling.has("by") && scaling.text("by") == "schedule";
+}
+
+std::vector<ScalingStage> stages_of(const Settings& scaling, std::size_t members) {
+  std::vector<ScalingStage> stages;
+  for (const Entry& entry : scaling.table("stages")) {
+    const Settings& s = entry.settings;
+    if (!s.has("at") || s.has_refused("least")) continue;
+    const double all = scaling.number_or("most", static_cast<double>(members));
+    stages.push_back({s.number("at"), static_cast<int>(s.number_or("least", all))});
+  }
+  std::ranges::stable_sort(stages, {}, &ScalingStage::at_s);
+  return stages;
+}
+
+std::size_t scheduled_members(const Settings& scaling, std::size_t members, double t_s) {
+  double most = scaling.number_or("least", 0.0);
+  for (const Entry& hours : scaling.table("schedule"))
+    most = std::max(most, hours.settings.number_or("least", 0.0));
+  for (const ScalingStage& stage : stages_of(scaling, members)) {
+    if (stage.at_s < t_s) most = std::max<double>(most, stage.least);
+  }
+  return static_cast<std::size_t>(most);
 }
 
 LawPtr start_on_host(const Settings& scaling, const LawPtr& on_host) {
@@ -329,6 +385,14 @@ void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings
   const std::string of = group.name + "/scaling";
   plan.least = least_by_level(group.name, settings, model);
   for (const auto& [level, least] : plan.least) watches.follow(level);
+  plan.by_schedule = goes_by_schedule(settings);
+  for (const ScalingStage& stage : stages_of(settings, group.members.size())) {
+    plan.stages.push_back(
+        {stage.least,
+         model.timer(fmt::format("{}/stage/{}", of, stage.least),
+                     fmt::format("{} grows to {} members", group.name, stage.least)),
+         model.law(deterministic(stage.at_s))});
+  }
   plan.wanted =
       model.cell({of + "/wanted", 0, static_cast<int>(members), plan.least.front().second});
   plan.asked = model.cell({of + "/asked", 0, static_cast<int>(members), 0});
@@ -371,8 +435,10 @@ void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings
     plan.members.push_back(member);
   }
   plan.rent.open(group, of + "/rent", model);
-  group.scaled = {plan.wanted, plan.most, plan.most * plan.target * (1.0 + plan.tolerance_up)};
-  watches.numbers.push_back(view.use);
+  if (!plan.by_schedule) {
+    group.scaled = {plan.wanted, plan.most, plan.most * plan.target * (1.0 + plan.tolerance_up)};
+    watches.numbers.push_back(view.use);
+  }
   watches.once = true;
   model.reaction(group.name + "#scaling", std::make_unique<Scaling>(std::move(plan)),
                  std::move(watches));

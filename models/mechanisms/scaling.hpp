@@ -1,6 +1,8 @@
 // Scaling: a group has as many members as its load asks for, and replaces those that are lost.
 #pragma once
 
+#include <vector>
+
 #include "models/compiled/compiled.hpp"
 #include "models/language/declaration.hpp"
 
@@ -8,6 +10,20 @@ namespace nines {
 
 /// The key `scaling` of a group.
 Parameter scaling_key();
+
+/// Whether the load is ignored, so that the number of members is known beforehand.
+bool goes_by_schedule(const Settings& scaling);
+
+/// From a time on, a group has at least so many members.
+struct ScalingStage {
+  double at_s = 0.0;
+  int least = 0;
+};
+/// The stages that are written whole, by time. `members`: how many the group names.
+std::vector<ScalingStage> stages_of(const Settings& scaling, std::size_t members);
+/// Of a group that goes by its schedule: the most members in any hour, with the stages before
+/// `t_s`.
+std::size_t scheduled_members(const Settings& scaling, std::size_t members, double t_s);
 
 /// Of members that run on hosts: they start once, when they have a host. `on_host`: how long that
 /// takes where they run.

@@ -120,7 +120,7 @@ void prepare_pause(CompiledGroup& group, const Settings& settings, ModelBuilder&
 
 void prepare_active(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   group.need = static_cast<int>(settings.number("need"));
-  group.tells_use = settings.has("scaling");
+  group.tells_use = settings.has("scaling") && !goes_by_schedule(settings.record("scaling"));
   take_balance(group, settings);
   if (has_views(settings)) prepare_views(group, settings, model);
   if (pauses(settings)) prepare_pause(group, settings, model);

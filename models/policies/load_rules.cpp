@@ -1,9 +1,11 @@
 // What must hold for groups that scale, or may be overloaded: their use is measured.
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
 #include "models/mechanisms/profile.hpp"
+#include "models/mechanisms/scaling.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/rules.hpp"
 
@@ -64,12 +66,53 @@ void Rules::overload_fits() const {
   }
 }
 
+void Rules::only_schedule_counts(const Settings& scaling) const {
+  for (const char* key : {"target", "most", "metrics", "every", "up_after", "up_tolerance",
+                          "up_members", "up_share", "down_after", "down_tolerance"})
+    no_effect(scaling, key, "the group goes by its schedule, and not by its load");
+  const std::size_t members = group_.members.size();
+  const std::size_t ordered = scheduled_members(scaling, members, HUGE_VAL);
+  // A replacement may be any member that is not there.
+  if (ordered >= members || scaling.says("replaces_after") || !scaling.has("least")) return;
+  tell(scaling.at("by").place,
+       fmt::format("group '{}' names {} members, but its schedule never has more than {}; a stage "
+                   "without 'least' orders all of them",
+                   group_.name, members, ordered));
+}
+
+void Rules::stages_fit(const Settings& scaling) const {
+  const std::vector<ScalingStage> stages = stages_of(scaling, group_.members.size());
+  const auto members = static_cast<double>(group_.members.size());
+  const double most = scaling.number_or("most", members);
+  for (const Entry& entry : scaling.table("stages")) {
+    const Settings& own = entry.settings;
+    if (!own.has("at") || own.has_refused("least")) continue;
+    const double least = own.number_or("least", most);
+    const Place place = own.has("least") ? own.at("least").place : entry.name.place;
+    const auto covers = [&](const ScalingStage& other) {
+      return other.at_s <= own.number("at") && other.least >= least;
+    };
+    if (own.has("least") && least > members) {
+      tell(place, fmt::format("'least' is {}, but group '{}' has {} members", least, group_.name,
+                              members));
+    } else if (least > most) {
+      tell(place, fmt::format("'least' is {}, but 'most' is {}", least, most));
+    } else if (least <= scaling.number_or("least", 0.0) ||
+               std::ranges::count_if(stages, covers) > 1) {
+      tell(place, fmt::format("stage '{}' has no effect: the group has at least {} members by "
+                              "then; 'least' counts all members, not the new ones",
+                              entry.name.name, least));
+    }
+  }
+}
+
 void Rules::scaling_fits() const {
   const Settings& s = settings();
   if (!s.has("scaling") || !of_components()) return;
   const Settings& scaling = s.record("scaling");
   const Setting& at = s.at("scaling");
-  use_is_known(at, "scaling");
+  goes_by_schedule(scaling) ? only_schedule_counts(scaling) : use_is_known(at, "scaling");
+  stages_fit(scaling);
   const auto members = static_cast<double>(group_.members.size());
   for (const MemberFacts& member : group_.members) {
     if (!member.also_in.empty()) {

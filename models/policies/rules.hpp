@@ -97,6 +97,8 @@ class Rules {
   void detection_fits() const;
   /// How many members there are, and what it is measured by.
   void scaling_fits() const;
+  void only_schedule_counts(const Settings& scaling) const;
+  void stages_fit(const Settings& scaling) const;
   void overload_fits() const;
 
  private:

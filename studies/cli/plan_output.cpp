@@ -8,6 +8,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "models/measures/service_hours.hpp"
 #include "studies/cli/purchase/purchase_text.hpp"
 #include "studies/cli/report.hpp"
 #include "studies/cli/study_output.hpp"
@@ -121,6 +122,7 @@ std::string reason_of(const PlannedDesign& d, const PlanResult& result) {
   const std::string overload = allowed_overload(d);
   switch (d.verdict) {
     case nines::Verdict::meets:
+      if (d.objectives.empty()) return result.sure ? "the cheapest" : "undecided";
       return "meets them" + (overload.empty() ? "" : ", " + overload);
     case nines::Verdict::misses:
       if (!d.problem.empty()) return "does not work: " + d.problem;
@@ -148,6 +150,12 @@ std::string horizon_text(const PlanHorizon& horizon) {
   return out + "\n";
 }
 
+/// A share has the digits that were written.
+std::string limit_text(const Bound& bound) {
+  const std::string text = amount_of(bound.measure, bound.limit, 1e-6 * bound.limit);
+  return text.ends_with('%') ? fmt::format("{:.13g} %", 100.0 * bound.limit) : text;
+}
+
 std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, const Paint& paint,
                        double seconds) {
   const Study& study = *loaded.study;
@@ -160,10 +168,15 @@ std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, cons
                                        "at most {} a year",
                                        100.0 * (1.0 - bound.limit), duration(bound.limit * kYear_s))
                          : fmt::format("{} {} {}", bound.at_least ? "at least" : "at most",
-                                       amount_of(bound.measure, bound.limit, 1e-6 * bound.limit),
-                                       said_of(bound.measure)));
+                                       limit_text(bound), said_of(bound.measure)));
   }
   const Objectives& o = loaded.base->topology->objectives;
+  if (ServiceHours::of(o.settings) &&
+      std::ranges::count(study.plan.bounds, "unavailability", &Bound::measure) > 0) {
+    out +=
+        "  the availability of a study is that of all hours; else write "
+        "availability_in_service_hours\n";
+  }
   std::vector<std::string> single;
   if (o.rto_s) single.push_back("rto " + duration(*o.rto_s));
   for (const TopologyService& service : loaded.base->topology->services) {
@@ -174,10 +187,13 @@ std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, cons
   if (o.rpo_s) single.push_back("rpo_time " + duration(*o.rpo_s));
   if (!single.empty()) out += "  to meet in most years: " + joined(single, ", ") + "\n";
   out += horizon_text(result.horizon);
-  out += paint.faint(
-      fmt::format("  {} · {} runs in all, in {} · seed {} · tolerance {:.3g} % of the bound\n\n",
-                  counted(result.designs.size(), "design"), grouped(result.runs), duration(seconds),
-                  study.campaign.seed, tolerance_percent(study.plan)));
+  const std::string tolerance =
+      study.plan.bounds.empty()
+          ? ""
+          : fmt::format(" · tolerance {:.3g} % of the bound", tolerance_percent(study.plan));
+  out += paint.faint(fmt::format("  {} · {} runs in all, in {} · seed {}{}\n\n",
+                                 counted(result.designs.size(), "design"), grouped(result.runs),
+                                 duration(seconds), study.campaign.seed, tolerance));
   return out;
 }
 
@@ -195,7 +211,8 @@ std::string chosen_text(const Study& study, const PlanResult& result, const Pain
       fmt::format("{} a year{}", price_of(chosen.estimates, cost.value),
                   cost.high > cost.low ? fmt::format(" ({})", interval(cost, money)) : "");
   if (result.sure) {
-    out += fmt::format("  the cheapest that meets them, with a confidence of {:.10g} %: {}\n",
+    out += fmt::format("  the cheapest{}, with a confidence of {:.10g} %: {}\n",
+                       chosen.objectives.empty() ? "" : " that meets them",
                        100.0 * study.plan.confidence, price);
   } else {
     out += paint.warm("  undecided: the best guess so far, without the confidence asked for") +

@@ -44,6 +44,8 @@ bool is_long_run_even(const System& system, const Campaign& campaign) {
   const auto& reactions = system.model->reactions;
   const bool by_calendar =
       system.planned || campaign.questions.hours ||
+      std::ranges::any_of(system.services,
+                          [](const auto& s) { return s.priced_hours != nullptr; }) ||
       std::ranges::any_of(reactions, [](const auto& reaction) { return reaction.calendar; });
   return !campaign.steady_state || !by_calendar ||
          std::fmod(campaign.horizon_s, 7 * 86400.0) == 0 ||
@@ -68,6 +70,7 @@ void add_outages(const Ledger& ledger, std::size_t service, std::uint32_t block,
   if (ledger.questions.hours) {
     add_amount(sums.figures[std::string(kAvailabilityInServiceHours.key)][0], seen.in_hours_s);
   }
+  if (seen.priced_s > 0) sums.figures[kPricedDowntime][0].add(seen.priced_s, 0.0);
   WeightedLengths& lengths = sums.figures[kWeightedLengths];
   for (const SeenOutages::Length& outage : seen.lengths) add_length(lengths, block, outage);
   std::map<std::uint32_t, double> by_slot;

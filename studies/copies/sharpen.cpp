@@ -53,7 +53,7 @@ void cost_again(const System& system, const Estimates& estimates, CostEstimates&
   };
   costs.downtime = costs.lost_writes = {0.0, 0.0, 0.0};
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
-    add(costs.downtime, estimates.services[s].downtime_per_year_s, system.costs.downtime_per_s[s]);
+    add(costs.downtime, priced_downtime_s(estimates.services[s]), system.costs.downtime_per_s[s]);
     if (const auto& failed = estimates.services[s].failed_requests_per_year) {
       add(costs.downtime, *failed, system.costs.failed_request[s]);
     }
@@ -170,6 +170,7 @@ class Sharpener {
     to.availability = one_less(to.unavailability);
     to.nines = map_falling(to.unavailability, [](double u) { return 0.0 - std::log10(u); });
     to.downtime_per_year_s = multiplied(to.unavailability, kYear_s);
+    to.priced_downtime_per_year_s = from.priced_downtime_per_year_s;
     to.outage_length_s = from.outage_length_s;
     to.by_cause = from.by_cause;
     to.by_origin = from.by_origin;

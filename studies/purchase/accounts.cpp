@@ -56,7 +56,7 @@ LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& esti
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     const ServiceEstimates& service = estimates.services[s];
     costs.downtime = added_up(
-        costs.downtime, multiple_of(service.downtime_per_year_s, prices.downtime_per_s[s] * years));
+        costs.downtime, multiple_of(priced_downtime_s(service), prices.downtime_per_s[s] * years));
     if (!service.failed_requests_per_year) continue;
     costs.failed_requests =
         added_up(costs.failed_requests,
@@ -97,7 +97,7 @@ double doubt_beside_downtime(const LifetimeCosts& costs) {
 /// The costs of both are straight lines in the price of an hour: where they cross.
 std::optional<Estimate> break_even_of(const Purchase& purchase, const Candidate& lead,
                                       const Candidate& other) {
-  const Estimate hours = multiple_of(other.more_down_s, purchase.lifetime_s / kYear_s / 3600.0);
+  const Estimate hours = multiple_of(other.more_priced_s, purchase.lifetime_s / kYear_s / 3600.0);
   if (!purchase.price_of_hour || !(hours.low > 0 || hours.high < 0)) return std::nullopt;
   const auto rest = [](const LifetimeCosts& c) { return c.all.value - c.downtime.value; };
   const double saved = rest(lead.costs) - rest(other.costs);
@@ -135,7 +135,7 @@ void find_rivals(Purchase& purchase, std::size_t lead) {
       purchase.runner_up = d;
     }
     if (!all[d].break_even) continue;
-    if (all[d].more_down_s.value > 0) {
+    if (all[d].more_priced_s.value > 0) {
       if (!purchase.wins_below || price(d) > price(*purchase.wins_below)) purchase.wins_below = d;
     } else if (!purchase.wins_above || price(d) < price(*purchase.wins_above)) {
       purchase.wins_above = d;
@@ -179,9 +179,14 @@ void weigh_against_lead(Purchase& purchase) {
       design.more_down_s = less_by(design.down_s, lead.down_s);
       design.more_cost = less_by(design.costs.all, lead.costs.all);
     }
+    const auto priced_s = [&](const Candidate& of) {
+      return priced_downtime_s(service_of(purchase, of.planned.estimates));
+    };
+    design.more_priced_s = purchase.is_priced_in_hours ? less_by(priced_s(design), priced_s(lead))
+                                                       : design.more_down_s;
     design.break_even = break_even_of(purchase, lead, design);
   }
-  lead.more_down_s = lead.more_cost = {0.0, 0.0, 0.0};
+  lead.more_down_s = lead.more_priced_s = lead.more_cost = {0.0, 0.0, 0.0};
   lead.years = years_alike(purchase, lead);
   find_rivals(purchase, first);
   if (!purchase.runner_up) return;

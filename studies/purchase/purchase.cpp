@@ -11,19 +11,6 @@
 namespace nines {
 namespace {
 
-std::vector<DesignOption> options_of_design(const Study& study, std::size_t design) {
-  std::vector<DesignOption> options;
-  for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const std::optional<std::size_t>& at = study.designs[design].levels[f];
-    if (!at) continue;
-    const Level& level = study.factors[f].levels[*at];
-    const bool counts = !level.changes.empty() && !level.changes.front().renamed.empty();
-    options.push_back({study.factors[f].name, level.label,
-                       counts ? DesignOption::Kind::count : DesignOption::Kind::other});
-  }
-  return options;
-}
-
 std::optional<double> allowance_of(const PlanQuestion& asked, const std::string& service) {
   std::optional<double> least_s;
   for (const Bound& bound : asked.bounds) {
@@ -78,6 +65,7 @@ void take_terms_of(const Candidate& lead, Purchase& purchase) {
   const double own_per_s = prices[static_cast<std::size_t>(worst - services.begin())];
   const auto priced = std::ranges::count_if(prices, [](double per_s) { return per_s > 0; });
   if (priced == (own_per_s > 0 ? 1 : 0)) purchase.price_of_hour = 3600.0 * own_per_s;
+  purchase.is_priced_in_hours = worst->priced_downtime_per_year_s.has_value();
   purchase.lifetime_s = lead.compiled->topology->costs.lifetime_s;
 }
 
@@ -95,6 +83,19 @@ void account_for_all(Purchase& purchase) {
 }
 
 }  // namespace
+
+std::vector<DesignOption> options_of_design(const Study& study, std::size_t design) {
+  std::vector<DesignOption> options;
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const std::optional<std::size_t>& at = study.designs[design].levels[f];
+    if (!at) continue;
+    const Level& level = study.factors[f].levels[*at];
+    const bool counts = !level.changes.empty() && !level.changes.front().renamed.empty();
+    options.push_back({study.factors[f].name, level.label,
+                       counts ? DesignOption::Kind::count : DesignOption::Kind::other});
+  }
+  return options;
+}
 
 const DoubtTrial* Purchase::first_change(const Assumption& assumption) const {
   // A smaller purchase that would have done matters less than a purchase that is too small.
@@ -114,7 +115,7 @@ Purchase purchase_of(CompiledDesigns& designs, const PlanResult& result) {
   const Study& study = designs.study();
   Purchase purchase;
   purchase.question = study.title.empty() ? study.name : study.title;
-  purchase.subject = designs.as_written().title;
+  purchase.subject = designs.title();
   purchase.horizon_s = result.horizon.length_s();
   purchase.years_differ = result.horizon.changes() || result.horizon.has_once();
   purchase.seed = study.campaign.seed;

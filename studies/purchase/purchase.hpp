@@ -53,6 +53,8 @@ struct DesignOption {
   Kind kind = Kind::other;
 };
 
+std::vector<DesignOption> options_of_design(const Study& study, std::size_t design);
+
 /// What the runs say of a design and the objectives.
 enum class Fitness : unsigned char { meets, misses, unclear };
 
@@ -65,8 +67,9 @@ struct Candidate {
   Estimate down_s = {};  ///< of the service of the purchase, in an average year
   LifetimeCosts costs = {};
   // Against the lead.
-  Estimate more_down_s = {};  ///< a year
-  Estimate more_cost = {};    ///< over the lifetime
+  Estimate more_down_s = {};    ///< a year
+  Estimate more_priced_s = {};  ///< a year, of the downtime that has a price
+  Estimate more_cost = {};      ///< over the lifetime
   /// Price of an hour of downtime at which the design costs as much as the lead. None: there is no
   /// such price, or the runs do not tell.
   std::optional<Estimate> break_even = {};
@@ -114,6 +117,7 @@ struct Purchase {
   std::optional<double> allowance_s;  ///< downtime a year that the objective allows the service
   /// Of the service; 0: downtime has no price. None: other services have prices, too.
   std::optional<double> price_of_hour;
+  bool is_priced_in_hours = false;  ///< downtime outside the service hours costs nothing
   std::uint64_t seed = 1;
   PlanQuestion asked;
   double cost_tolerance = 0.0;  ///< a year
@@ -127,8 +131,8 @@ struct Purchase {
   /// Designs that become the cheapest first as the price of downtime falls, and as it rises.
   std::optional<std::size_t> wins_below;
   std::optional<std::size_t> wins_above;
-  /// The choice if the first year were all. None: it is the same, or not known, or no load grows.
-  std::optional<std::size_t> of_first_year;
+  /// The choice if the first year were all. Empty: it is the same, or not known, or no load grows.
+  std::vector<DesignOption> of_first_year;
   std::optional<LongOutages> long_outages;  ///< of the lead
   std::vector<Assumption> assumptions;
 

@@ -2,17 +2,27 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/load.hpp"
 #include "models/mechanisms/profile.hpp"
+#include "models/mechanisms/scaling.hpp"
 
 namespace nines {
 namespace {
 
-std::optional<double> capacity_of(const Topology& topology, Ref ref) {
+/// The members that a group may have just before a time.
+std::span<const Ref> members_at(const TopologyGroup& group, double t_s) {
+  if (!group.settings.has("scaling") || !goes_by_schedule(group.settings.record("scaling")))
+    return group.members;
+  return first_of(group.members,
+                  scheduled_members(group.settings.record("scaling"), group.members.size(), t_s));
+}
+
+std::optional<double> capacity_of(const Topology& topology, Ref ref, double t_s = 0.0) {
   if (!ref.group) {
     const Settings& settings = *topology.components[ref.index].settings;
     return settings.has("capacity") ? std::optional(settings.number("capacity")) : std::nullopt;
@@ -20,12 +30,20 @@ std::optional<double> capacity_of(const Topology& topology, Ref ref) {
   const TopologyGroup& group = topology.groups[ref.index];
   if (group.policy->has_roles) return std::nullopt;
   double sum = 0.0;
-  for (const Ref member : group.members) {
-    const std::optional<double> of_member = capacity_of(topology, member);
+  for (const Ref member : members_at(group, t_s)) {
+    const std::optional<double> of_member = capacity_of(topology, member, t_s);
     if (!of_member) return std::nullopt;
     sum += *of_member;
   }
   return sum;
+}
+
+std::vector<std::size_t> leaves_at(const Topology& topology, Ref ref, double t_s) {
+  if (!ref.group) return {ref.index};
+  std::vector<std::size_t> leaves;
+  for (const Ref member : members_at(topology.groups[ref.index], t_s))
+    append(leaves, leaves_at(topology, member, t_s));
+  return leaves;
 }
 
 double busiest_hour(const TopologyService& service) {
@@ -97,7 +115,7 @@ std::optional<Bottleneck> bottleneck_of(const Topology& topology, double horizon
   const std::vector<double> load_per_s = loads_of_groups(topology, horizon_s);
   std::optional<Bottleneck> worst;
   for (std::size_t g = 0; g < load_per_s.size(); ++g) {
-    const std::optional<double> capacity = capacity_of(topology, {true, g});
+    const std::optional<double> capacity = capacity_of(topology, {true, g}, horizon_s);
     if (!capacity || !(load_per_s[g] > 0)) continue;
     if (worst && load_per_s[g] * worst->capacity_per_s <= worst->load_per_s * *capacity) continue;
     worst =
@@ -126,11 +144,11 @@ std::optional<Shortfall> shortfall_of(const Topology& topology, double horizon_s
       if (too_small && (!worst || rank(found) < rank(*worst))) worst = found;
     };
     if (group.policy->beside) continue;
-    const std::optional<double> all_per_s = capacity_of(topology, {true, g});
+    const std::optional<double> all_per_s = capacity_of(topology, {true, g}, horizon_s);
     consider(all_per_s.value_or(capacity_of_active(topology, group).value_or(0.0)), "");
     if (!all_per_s) continue;
     std::map<std::size_t, double> lost_per_s;  // by domain or member
-    for (const std::size_t c : topology.leaves_of({true, g})) {
+    for (const std::size_t c : leaves_at(topology, {true, g}, horizon_s)) {
       const double own_per_s = capacity_of(topology, {false, c}).value_or(0.0);
       lost_per_s[c] += own_per_s;
       for (const std::size_t domain : domains_of[c]) lost_per_s[domain] += own_per_s;

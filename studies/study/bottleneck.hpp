@@ -17,8 +17,8 @@ struct Bottleneck {
   std::string text() const;
 };
 
-/// With everything up, at the end of a run of that length. Only groups count whose members all
-/// serve and all have a capacity; nothing if there is none with a load.
+/// With everything up that is there at the end of a run of that length. Only groups count whose
+/// members all serve and all have a capacity; nothing if there is none with a load.
 std::optional<Bottleneck> bottleneck_of(const Topology& topology, double horizon_s);
 
 /// A group that is too small for its load.

@@ -47,6 +47,11 @@ class CompiledDesigns {
       : study_(study), runs_at_most_(study.study->campaign.runs) {}
   const Study& study() const { return *study_.study; }
   const Topology& as_written() const { return *study_.base->topology; }
+  /// As it stands in the file of the topology, also where a design stands in for that.
+  std::string title() const {
+    const Node* const title = study_.base->root.find("title");
+    return title != nullptr ? title->text : "";
+  }
   /// How many runs a design may have: those of the study, unless a plan asks for more.
   std::uint64_t runs_at_most() const { return runs_at_most_; }
   /// From now on all is as a plan judges it: an overloaded service is down, objectives are judged

@@ -104,4 +104,12 @@ std::vector<std::string> values_of(const RangeText& range, std::string& problem,
   return values;
 }
 
+Level level_of_count(const std::vector<std::string>& range, const std::string& end, double count) {
+  const std::string& name = range.back();
+  const std::size_t open = name.find("[1..");
+  return {end,
+          {{range, {}, name.substr(0, open + 4) + end + name.substr(name.find(']', open))}},
+          count};
+}
+
 }  // namespace nines

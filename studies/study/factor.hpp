@@ -15,6 +15,9 @@ struct Level {
   std::optional<double> number;  ///< in SI units, where the level is one: for charts
 };
 
+/// The level at which a range has another end. `range`: its section and its name, "web-[1..4]".
+Level level_of_count(const std::vector<std::string>& range, const std::string& end, double count);
+
 struct Factor {
   std::string name;
   Place place;  ///< in the study

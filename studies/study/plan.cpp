@@ -94,6 +94,12 @@ Estimate lost_writes(const System& system, const Estimates& estimates, const Run
   return all;
 }
 
+bool has_priced_losses(const CompiledCosts& costs) {
+  const auto is_price = [](double price) { return price > 0; };
+  return costs.lost_write > 0 || std::ranges::any_of(costs.downtime_per_s, is_price) ||
+         std::ranges::any_of(costs.failed_request, is_price);
+}
+
 /// How often `next_round` may look at a design: at block counts that grow by a quarter.
 constexpr double kMostLooks = 100.0;
 /// Part of the error of a decision that intervals have, at all looks; the rest is the walk's.
@@ -208,10 +214,8 @@ double PlanLeader::add_design(std::size_t d, std::string& currency) {
   design.result->want(screening_blocks_);
   const System& system = *design.result->compiled().system;
   const CompiledCosts& costs = system.costs;
-  const auto is_price = [](double price) { return price > 0; };
-  costs_vary_ = costs_vary_ || !costs.repairs.empty() || !costs.rents.empty() ||
-                costs.lost_write > 0 || std::ranges::any_of(costs.downtime_per_s, is_price) ||
-                std::ranges::any_of(costs.failed_request, is_price);
+  costs_vary_ =
+      costs_vary_ || !costs.repairs.empty() || !costs.rents.empty() || has_priced_losses(costs);
   design.listed_cost = design.sure_cost = sure_cost_per_year(system);
   for (const auto& [bought, per_s] : costs.purchases) design.listed_cost += per_s * kYear_s;
   return checks;
@@ -236,6 +240,11 @@ PlanLeader::PlanLeader(CompiledDesigns& designs, std::function<void(const Progre
     throw std::invalid_argument(states_.size() == 1 ? first_problem_
                                                     : "no design works: " + first_problem_);
   }
+  const auto loses_money = [](const auto& d) {
+    return d->works() && has_priced_losses(d->result->compiled().system->costs);
+  };
+  // Where losses have a price, the lowest cost is an answer without any objective.
+  if (checks == 0.0 && std::ranges::any_of(states_, loses_money)) checks = 1.0;
   if (checks == 0.0) {
     throw std::invalid_argument(
         "there is nothing to meet: the study has no 'objectives', and its topology none, "
@@ -452,10 +461,15 @@ bool PlanLeader::may_be_cheaper(Design& a, Design& b) {
 /// How much more a costs than b in a year, over the blocks that both have: those of one alone may
 /// have had a dear fault that the other was not asked for.
 double PlanLeader::dearer_by(const Design& a, const Design& b) const {
-  const std::size_t blocks = std::min(a.costs().size(), b.costs().size());
+  // Copies see rare damage that plain runs lack: against plain runs it would seem a saving.
+  const bool are_alike = a.result->series().has_copies() == b.result->series().has_copies();
+  const auto costs_of = [&](const Design& design) -> const std::vector<double>& {
+    return are_alike ? design.costs() : design.result->series().plain(0, Compared::cost_per_year);
+  };
+  const std::size_t blocks = std::min(costs_of(a).size(), costs_of(b).size());
   if (!costs_vary_ || blocks == 0) return a.cost - b.cost;
   double by_chance = 0.0;
-  for (std::size_t i = 0; i < blocks; ++i) by_chance += a.costs()[i] - b.costs()[i];
+  for (std::size_t i = 0; i < blocks; ++i) by_chance += costs_of(a)[i] - costs_of(b)[i];
   return a.sure_cost - b.sure_cost + by_chance / static_cast<double>(blocks);
 }
 

@@ -93,8 +93,8 @@ class PlanLeader final : public Leader {
     std::size_t open = 0;  ///< designs in question
     std::size_t designs = 0;
   };
-  /// Throws std::invalid_argument if no design works, the study has no objectives, or nothing has a
-  /// price.
+  /// Throws std::invalid_argument if no design works, nothing has a price, or there is neither an
+  /// objective nor a price of losses.
   PlanLeader(CompiledDesigns& designs, std::function<void(const Progress&)> progress);
   ~PlanLeader() override;
 

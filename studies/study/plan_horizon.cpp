@@ -34,7 +34,7 @@ void PlanHorizon::consider(const Topology& topology) {
     return std::ranges::any_of(topology.components, what);
   };
   lifetime_s_ = std::max(lifetime_s_, topology.costs.lifetime_s);
-  changes_ = changes_ || load_grows(topology) || any_component(ages);
+  changes_ = changes_ || load_grows(topology) || has_stages(topology) || any_component(ages);
   buys_ = buys_ || any_component(is_bought) || std::ranges::any_of(topology.crews, buys_spares);
   once_ = once_ || comes_once(topology) ||
           std::ranges::any_of(topology.faults, [](const TopologyFault& fault) {

@@ -375,8 +375,6 @@ class StudyReader {
           ranges.empty() ? "a range is written web-[1..4]" : suggest(name.name, ranges));
       return;
     }
-    const std::size_t open = name.name.find("[1..");
-    const std::size_t close = name.name.find(']', open);
     for (const Node& value : values_given(node, s, true)) {
       const auto number =
           value.kind == Node::Kind::scalar ? parse_count(value.text) : Parsed<double>{};
@@ -386,9 +384,7 @@ class StudyReader {
                                                   value.described()));
         continue;
       }
-      const std::string range =
-          name.name.substr(0, open + 4) + value.text + name.name.substr(close);
-      factor.levels.push_back({value.text, {{{found_in, name.name}, {}, range}}, number.value});
+      factor.levels.push_back(level_of_count({found_in, name.name}, value.text, *number.value));
     }
   }
 

@@ -327,3 +327,15 @@ components: {users: {kind: client}, "n-[1..3]": {kind: node, failures: {f: {mttf
 streams: {second: {to: n-2, age: 20h, restart: 30min, failures: {stuck: {time_to_failure: weibull(shape=2 mean=60h), mttr: 2h}}}, third: {to: n-3, restart: uniform(1min 1h), failures: {stuck: {mttf: 90h, mttr: 1h}}}}
 groups: {g: {policy: multi_primary, members: n-*, replication: {conflicts: 5 %}}}
 services: {s: {from: users, through: g, workload: {writes: 10/s}}}
+--- # hosts-in-stages
+nines: 1
+components: {users: {kind: client}, "n-[1..5]": {kind: node, capacity: 30/s, failures: {f: {mttf: 90h, mttr: 5h}}, cost: {buy: 900 USD, run: 1 USD/d, owned: 1}}}
+groups: {g: {policy: active_active, members: n-*, scaling: {by: schedule, least: 2, start: 1d, replaces_after: 1h, stages: {b: {at: 9d, least: 4}, a: {at: 3d, least: 3}}}}}
+services: {s: {from: users, through: g, workload: {reads: 55/s}, growth: 20 %, serves_at_least: 100 %}}
+work: {patches: {of: g, when: {every: 2d}, takes: 20min}}
+--- # a-price-by-day-alone
+nines: 1
+components: {users: {kind: client}, "n-[1..2]": {kind: node, failures: {f: {mttf: 60h, mttr: 5h}}}}
+groups: {g: {policy: active_active, members: n-*}}
+services: {by-day: {from: users, through: g, downtime_cost: 90 USD/h, downtime_cost_in: service_hours}, always: {from: users, through: g, downtime_cost: 1 USD/h}}
+objectives: {service_hours: {hours: 08:00-18:00, days: mon-fri}, maintenance: {hours: 12:00-13:00}}

@@ -142,6 +142,21 @@ TEST(Scaling, GoesByASchedule) {
             (std::vector<int>{1, 10, 10, 1}));
 }
 
+/// The load asks for one member, and from one hour on for eight.
+TEST(Scaling, HasTheMembersOfEachStageFromItsTimeOn) {
+  const std::string stages =
+      "least: 2, start: 1min, stages: {later: {at: 30h}, soon: {at: 5h, least: 4}}";
+  const std::vector<double> times_s{1, 5 * kHour_s + 59, 5 * kHour_s + 61, 30 * kHour_s + 61};
+  EXPECT_EQ(usable_at(group(5, 40, "by: schedule, " + stages), times_s),
+            (std::vector<int>{2, 2, 4, 50}));
+  EXPECT_EQ(usable_at(group(5, 40, "target: 50 %, " + stages), times_s),
+            (std::vector<int>{2, 8, 8, 50}));
+  const std::string by_day = "by: schedule, schedule: {day: {hours: 04:00-20:00, least: 6}}, ";
+  EXPECT_EQ(
+      usable_at(group(5, 40, by_day + stages), {4 * kHour_s + 61, 20 * kHour_s + 1, 31 * kHour_s}),
+      (std::vector<int>{6, 4, 50}));
+}
+
 /// A release goes through the members that there are, a quarter of them at a time, and not through
 /// those that scaling has taken away.
 TEST(Scaling, IsWorkedOnWithWhoIsThere) {

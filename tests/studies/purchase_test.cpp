@@ -229,6 +229,26 @@ TEST(Purchase, NamesTheLimitOfAnObjectiveInServiceHours) {
   EXPECT_FALSE(says(words_of(purchase, Language::korean), "service hours"));
 }
 
+/// Cuts come at any hour, so 8 of 24 hours of them have a price. Two feeds fail so seldom that runs
+/// with copies tell their downtime.
+TEST(Purchase, PricesDowntimeInTheServiceHoursAlone) {
+  std::string base = rack("900", "objectives: {service_hours: {hours: 09:00-17:00}}\n");
+  base.insert(base.find("downtime_cost"), "downtime_cost_in: service_hours, ");
+  const Purchase purchase = bought(kFeeds + kFewRuns, base);
+  ASSERT_EQ(purchase.chosen, 1U);
+  const Candidate& one = purchase.designs[0];
+  expect_about(one.down_s, 3600 * kOneFeed_h);
+  expect_about(one.costs.downtime, 2 * 900 * kOneFeed_h / 3);
+  expect_about(one.break_even.value_or(Estimate{}), 3 * 2000 / (kOneFeed_h - kTwoFeeds_h));
+  const Estimate& seldom = purchase.designs[1].costs.downtime;
+  EXPECT_NEAR(seldom.value, 2 * 900 * kTwoFeeds_h / 3, 1.25 * (seldom.high - seldom.low));
+  EXPECT_LT(seldom.high, 2 * 900 * kTwoFeeds_h / 2);
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(
+      says(text, "900 EUR in the service hours (mon-sun 09:00-17:00), and nothing outside them."));
+  EXPECT_TRUE(says(text, "No objective was set."));
+}
+
 TEST(Purchase, EscapesWhatUsersWrite) {
   const Purchase purchase = bought(
       "title: <script>a</script>\nfactors: {<script>: {choices: {<script> b: {domains.feed-b: "
@@ -276,8 +296,8 @@ TEST(Purchase, ForAGrowingLoadFollowsTheBinomialSumYearByYear) {
   // Six hosts carry 60 guests, and there are more from month 32 on: five months.
   EXPECT_TRUE(
       std::regex_search(text, std::regex("6 hosts: .* overloaded for 15. days of year three")));
-  // 42 guests after a year: five hosts carry them, and a sixth stands in.
-  EXPECT_TRUE(says(text, "first day for three years. For the first year alone 6 hosts would do"));
+  // 41 guests in the twelfth month: five hosts carry them, and need all five for two months only.
+  EXPECT_TRUE(says(text, "first day for three years. For the first year alone 5 hosts would do"));
   EXPECT_TRUE(says(text, "failure of any one of the 7 in hosts"));
   EXPECT_TRUE(says(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
 }
@@ -296,6 +316,46 @@ TEST(Purchase, PaysForMembersWhenTheyFirstCome) {
   EXPECT_NEAR(only.years[0].paid, 6000, 1e-6);
   EXPECT_NEAR(only.years[1].paid, 1000, 1e-6);
   EXPECT_NEAR(only.years[2].paid, 2000, 1e-6);
+}
+
+/// The load is 41 guests at the end of the first year, 52 of the second and 66 of the third.
+TEST(Purchase, InStagesPaysLaterAndIsDownAsTheBinomialSumSays) {
+  const Purchase purchase =
+      bought(R"(factors:
+  bought:
+    choices:
+      at once: {groups.hosts.scaling: none}
+      in stages: {}
+      too late: {groups.hosts.scaling.stages.third.at: 33month}
+  hosts: {count: "host-[1..9]", values: [7]}
+)" + kFewRuns,
+             cluster(", run: 100 USD/y", "failures: {dead: {mttf: 1y, mttr: 12h}}, ",
+                     ", scaling: {by: schedule, least: 5, start: 0s, stages: {second: {at: 1y, "
+                     "least: 6}, third: {at: 2y}}}"));
+  ASSERT_EQ(purchase.chosen, 1U);
+  EXPECT_EQ(purchase.designs[2].fitness, Fitness::misses);
+  const Candidate& staged = purchase.designs[1];
+  EXPECT_NEAR(staged.costs.now, 5000, 1e-6);
+  EXPECT_NEAR(purchase.designs[0].costs.paid() - staged.costs.paid(), 300, 1e-6);
+  ASSERT_EQ(staged.years.size(), 3U);
+  const std::array paid{5500.0, 1600.0, 1700.0};
+  const double down = 12 / (8760.0 + 12);
+  for (std::size_t year = 0; year < paid.size(); ++year) {
+    EXPECT_NEAR(staged.years[year].paid, paid.at(year), 1e-3);
+    const double hosts = 5.0 + static_cast<double>(year);
+    double down_s = 0.0;
+    for (int month = 0; month < 12; ++month) {
+      const double spare = hosts - std::ceil(3.3 * std::pow(1.02, 12 * (hosts - 5) + month));
+      const double one_down = hosts * down * std::pow(1 - down, hosts - 1);
+      down_s += (1 - std::pow(1 - down, hosts) - (spare > 0 ? one_down : 0)) * kYear_s / 12;
+    }
+    expect_about(staged.years[year].down_s, down_s);
+  }
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(
+      says(text, "Orders for hosts: 5 now, 1 more after one year, 1 more after two years."));
+  EXPECT_TRUE(says(text, "the design carries 70 guests"));
+  EXPECT_TRUE(says(text, "at once, 7 hosts: 300 USD more to pay in three years"));
 }
 
 TEST(Purchase, KeepsWhatIsOwnedWhenItIsWrittenOut) {
@@ -399,6 +459,9 @@ costs: {lifetime: 4y}
 )");
   ASSERT_EQ(purchase.chosen, 1U);
   EXPECT_NEAR(purchase.designs[0].costs.paid(), 9 * 8000, 1e-6);
+  const std::string text = words_of(purchase);
+  EXPECT_TRUE(says(text, "In web 2 members run at least, and up to 9 as the load asks."));
+  EXPECT_FALSE(says(text, "does not count as downtime"));
   // Two all year, seven more for the sale; they come and go within a quarter of an hour.
   EXPECT_NEAR(purchase.designs[1].costs.paid(), 4 * 0.5 * (2 * 8760 + 7 * 100), 4 * 0.5 * 7 / 4);
 }
@@ -524,6 +587,56 @@ objectives: {availability: 99.9 %, rto: 1h}
 )";
   std::ofstream(study) << "nines-study: 1\ntopology: base.yaml\n";
   EXPECT_TRUE(says(test::nines("plan " + study).out, "too small once one server is down"));
+}
+
+/// The cuts of a year are Poisson with mean 2, and their sum is below 17.52 h in 88 % of years.
+TEST_F(PlanCommand, TellsTheOddsOfADesignWhoseMeanMeetsTheObjective) {
+  std::ofstream(study) << "nines-study: 1\ntopology: base.yaml\n"
+                          "factors: {feeds: {choices: {one: {domains.feed-b: none}}}}\n";
+  const test::Result said = test::nines("plan " + study);
+  EXPECT_EQ(said.code, 0);
+  EXPECT_TRUE(says(said.out, "the cheapest that meets them"));
+  std::smatch found;
+  ASSERT_TRUE(std::regex_search(said.out, found, std::regex("is met in ([.0-9]+) % of years")));
+  EXPECT_NEAR(std::stod(found[1]), 88, 500 * std::sqrt(0.88 * 0.12 / 640));
+}
+
+TEST_F(PlanCommand, TellsByHowMuchADesignMissesAnObjective) {
+  std::ofstream(study, std::ios::app) << "objectives: {outages_per_year: 0.5}\n";
+  const std::string text = test::nines("plan " + study).out;
+  std::smatch found;
+  ASSERT_TRUE(std::regex_search(
+      text, found, std::regex(R"( ([0-9.]+) +[0-9.]+ % .*misses outages a year by ([0-9.]+))")))
+      << text;
+  EXPECT_NEAR(std::stod(found[1]), 2.0, 0.3);
+  EXPECT_NEAR(std::stod(found[1]) - std::stod(found[2]), 0.5, 0.011);
+}
+
+/// Both designs are down alike, too seldom for plain runs, and only the chosen one gets copies.
+TEST_F(PlanCommand, TellsADifferenceOfCostsThatSubtractsAndIsTheTrueOne) {
+  std::ofstream(folder / "base.yaml") << "nines: 1\n" << rack("9000");
+  std::ofstream(study)
+      << "nines-study: 1\ntopology: base.yaml\n"
+         "factors: {price: {path: domains.feed-b.cost.run, values: [1000 EUR/y, 6000 EUR/y]}}\n";
+  const std::string text = test::nines("plan " + study).out;
+  EXPECT_TRUE(says(text, "costs 5,000 EUR more"));
+  std::smatch found;
+  ASSERT_TRUE(
+      std::regex_search(text, found, std::regex(R"( 3,([0-9]{3}) EUR a year \(3,0.* … 3,)")))
+      << text;
+  EXPECT_TRUE(says(text, "8," + found[1].str() + " EUR"));
+}
+
+/// The two designs cost so nearly the same that the plan would go on for hours.
+TEST_F(PlanCommand, TellsTheBestSoFarAtItsTimeLimit) {
+  std::ofstream(folder / "base.yaml") << "nines: 1\n" << rack("250.457");
+  std::ofstream(study) << "nines-study: 1\ntopology: base.yaml\n"
+                          "plan: {runs_at_most: 1000000000, cost_tolerance: 0.001 EUR/y}\n"
+                       << kFeeds;
+  const test::Result said = test::nines("plan " + study + " --threads 1 --time-limit 2s");
+  EXPECT_EQ(said.code, 4);
+  EXPECT_TRUE(says(said.err, "what follows is not decided"));
+  EXPECT_TRUE(says(said.out, "second feed = "));
 }
 
 TEST_F(PlanCommand, KeepsItsStoreApartFromThoseOfStudies) {

@@ -135,7 +135,8 @@ class Compiler {
       model_.govern(component.id);
     }
     nines::compile_script(faults, model_);
-    system_.scripted = !topology_.faults.empty() || load_grows(topology_) || comes_once(topology_);
+    system_.scripted = !topology_.faults.empty() || load_grows(topology_) ||
+                       has_stages(topology_) || comes_once(topology_);
     system_.repeats_after_s = nines::repeats_after_s(topology_);
   }
 
@@ -654,6 +655,7 @@ std::unique_ptr<System> compile(const Topology& topology, Laws laws, ByHand by_h
   system->laws = laws;
   system->planned = !topology.work.empty() || !topology.experiments.empty();
   system->costs = compile_costs(topology, *system);
+  set_priced_hours(topology, *system);
   system->longest_mean_repair_s =
       std::max(longest_mean_repair_s(*system), longest_wait_for_people_s(topology));
   return system;

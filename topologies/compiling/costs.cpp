@@ -1,5 +1,6 @@
 #include "topologies/compiling/costs.hpp"
 
+#include "models/measures/service_hours.hpp"
 #include "models/mechanisms/failing.hpp"
 
 namespace nines {
@@ -44,6 +45,15 @@ CompiledCosts compile_costs(const Topology& topology, const System& system) {
     costs.failed_request.push_back(own != nullptr ? own->number_or("request_cost", 0.0) : 0.0);
   }
   return costs;
+}
+
+void set_priced_hours(const Topology& topology, System& system) {
+  std::size_t next = 0;
+  for (CompiledService& service : system.services) {
+    if (service.part_of || !is_priced_in_service_hours(topology.services[next++].settings))
+      continue;
+    service.priced_hours = ServiceHours::of(topology.objectives.settings);
+  }
 }
 
 }  // namespace nines

@@ -8,5 +8,7 @@ namespace nines {
 
 /// What stands in the document, per second; repairs by failure mode.
 CompiledCosts compile_costs(const Topology& topology, const System& system);
+/// Tells each service of the system in which hours its downtime has a price.
+void set_priced_hours(const Topology& topology, System& system);
 
 }  // namespace nines

@@ -28,6 +28,13 @@ bool load_grows(const Topology& topology) {
   });
 }
 
+bool has_stages(const Topology& topology) {
+  return std::ranges::any_of(topology.groups, [](const TopologyGroup& group) {
+    return group.settings.has("scaling") &&
+           !group.settings.record("scaling").table("stages").empty();
+  });
+}
+
 bool comes_once(const Topology& topology) {
   const auto once = [](const Settings& planned) { return schedule_of(planned).once(); };
   return std::ranges::any_of(topology.work,

@@ -132,6 +132,10 @@ Record make_service_record() {
                  "Components, groups or domains that must be available to the client, in addition "
                  "to the path."),
            quantity("downtime_cost", Dimension::money_rate, "Cost of downtime of the service."),
+           word("downtime_cost_in", {"all_hours", "service_hours"},
+                "Hours in which downtime costs `downtime_cost`. service_hours: only in the "
+                "`service_hours` of the objectives, and not in their `maintenance` window. "
+                "Default: all_hours."),
            quantity("request_cost", Dimension::money,
                     "Cost of each request that is not served: a price of downtime that follows "
                     "the load. It is added to `downtime_cost`."),

@@ -269,6 +269,13 @@ Node& entry_of(Node& map, const std::string& key, const Records& records, Place 
   return map.entries.back().value;
 }
 
+/// `groups.web.scaling: none`. In parts that may have a type the word stays: it undoes the type.
+bool removes_setting(const Change& change) {
+  const Node& value = change.value;
+  return value.kind == Node::Kind::scalar && !value.quoted && value.text == "none" &&
+         (change.path.front() == "groups" || change.path.front() == "services");
+}
+
 }  // namespace
 
 FoundPaths find_paths(const Node& root, const std::string& path, NewName new_name) {
@@ -286,8 +293,12 @@ void make_changes(const std::vector<Change>& changes, Node& root) {
     Node* node = &root;
     Records records{&document_record()};
     const Parameter* table = nullptr;  // whose names come next
+    Node* parent = nullptr;
+    bool is_record = false;
     for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
       const std::string& key = change.path[depth];
+      parent = node;
+      is_record = false;
       const Place place = change.has_place ? change.value.place : node->place;
       node = &entry_of(*node, key, records, place, near[depth]);
       if (table != nullptr) {
@@ -296,8 +307,14 @@ void make_changes(const std::vector<Change>& changes, Node& root) {
       }
       const std::vector<const Parameter*> parameters = called(records, key);
       records = records_under(parameters);
+      is_record = !parameters.empty() && parameters.front()->type == Type::record;
       if (!parameters.empty() && parameters.front()->type == Type::table)
         table = parameters.front();
+    }
+    if (is_record && removes_setting(change)) {
+      std::erase_if(parent->entries,
+                    [&](const MapEntry& entry) { return entry.key.text == change.path.back(); });
+      continue;
     }
     Node value = change.value;
     mark_as_changed(value);

@@ -102,6 +102,18 @@ void check_request_objectives(const Topology& topology, Diagnostics& diagnostics
   refuse(topology.objectives.settings, topology.services.front());
 }
 
+void check_priced_hours(const Topology& topology, Diagnostics& diagnostics) {
+  const Settings& objectives = topology.objectives.settings;
+  for (const TopologyService& service : topology.services) {
+    const Settings& s = service.settings;
+    if (!s.says("downtime_cost")) {
+      diagnostics.no_effect(s, "downtime_cost_in", "there is no 'downtime_cost' beside it");
+    } else if (!objectives.says("service_hours") && !objectives.says("maintenance")) {
+      diagnostics.no_effect(s, "downtime_cost_in", "the objectives have no 'service_hours'");
+    }
+  }
+}
+
 /// What may be lost is an objective only where something may.
 void check_objectives(const Topology& topology, const std::vector<GroupFacts>& facts,
                       Diagnostics& diagnostics) {
@@ -111,8 +123,12 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
     if (topology.services.empty() || !std::ranges::all_of(topology.services, has_own)) continue;
     diagnostics.no_effect(objectives, key, "every service has its own");
   }
+  check_priced_hours(topology, diagnostics);
+  const auto is_priced = [](const auto& s) {
+    return is_priced_in_service_hours(s.settings) || s.settings.has_refused("downtime_cost_in");
+  };
   for (const char* key : {"service_hours", "maintenance"}) {
-    if (!objectives.says("availability") &&
+    if (!objectives.says("availability") && std::ranges::none_of(topology.services, is_priced) &&
         std::ranges::none_of(topology.services,
                              [](const auto& s) { return states(s, "availability"); })) {
       diagnostics.no_effect(objectives, key, "it is about 'availability'",

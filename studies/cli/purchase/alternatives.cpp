@@ -47,6 +47,12 @@ std::string cheaper_design(const Phrasing& p, const Candidate& design) {
                     say.names(missed_objectives(p, design)));
 }
 
+/// Whether a design that costs less to pay wins at a lower price of downtime already.
+bool is_overtaken(const Phrasing& p, const Candidate& design) {
+  const Candidate* const first = p.at(p.purchase.wins_above);
+  return first != nullptr && first->costs.paid() < design.costs.paid();
+}
+
 std::string dearer_design(const Phrasing& p, const Candidate& design) {
   const Wording& say = p.say;
   std::string text = tag("b", capital(p.rival(design))) + ": " +
@@ -67,7 +73,7 @@ std::string dearer_design(const Phrasing& p, const Candidate& design) {
                       say.names(missed_objectives(p, design)));
   }
   if (design.break_even && std::isfinite(design.break_even->high) &&
-      p.purchase.price_of_hour == 0.0) {
+      p.purchase.price_of_hour == 0.0 && !is_overtaken(p, design)) {
     const Estimate& even = *design.break_even;
     const std::string price = is_wide(even) ? p.money(even.high) : p.money(even);
     text +=
@@ -79,6 +85,19 @@ std::string dearer_design(const Phrasing& p, const Candidate& design) {
                   " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.", price);
   }
   return text;
+}
+
+/// Where the lead buys in stages: the cheapest good design that buys all on the first day.
+const Candidate* all_at_once(const Phrasing& p) {
+  const auto buys_later = [](const Candidate& d) { return d.costs.buy - d.costs.now >= 0.5; };
+  const Candidate* cheapest = nullptr;
+  for (const Candidate& d : p.purchase.designs) {
+    if (!buys_later(*p.lead()) || !d.has_figures() || buys_later(d) || d.fitness == Fitness::misses)
+      continue;
+    if (cheapest == nullptr || d.costs.paid() < cheapest->costs.paid()) cheapest = &d;
+  }
+  return cheapest != nullptr && more_to_pay(p, *cheapest) > least_difference(p) ? cheapest
+                                                                                : nullptr;
 }
 
 }  // namespace
@@ -122,10 +141,21 @@ Section what_more_buys(const Phrasing& p) {
   std::ranges::stable_sort(better, {}, [](const Candidate* d) {
     return std::pair(std::round(d->costs.paid()), d->down_s.value);
   });
-  for (const Candidate* const design : first_of(better, 2)) {
+  const Candidate* const at_once = all_at_once(p);
+  if (at_once != nullptr && !contains(better, at_once)) {
+    section.paragraphs.push_back(
+        tag("b", capital(p.rival(*at_once))) +
+        p.say(": {} more to pay in {}, and not found to be down less.",
+              ": {1} 동안 {0} 더 내지만 중단이 줄어드는 것은 확인되지 않았습니다.",
+              p.money(more_to_pay(p, *at_once)), p.lifetime()));
+    section.fewest = 2;
+  } else if (at_once != nullptr) {
+    std::ranges::stable_partition(better, [&](const Candidate* d) { return d == at_once; });
+  }
+  for (const Candidate* const design : first_of(better, 2 - section.paragraphs.size())) {
     section.paragraphs.push_back(dearer_design(p, *design));
   }
-  if (!better.empty()) return section;
+  if (!section.paragraphs.empty()) return section;
   section.paragraphs.push_back(
       any_dearer ? p.say("No dearer design was found to be down less.",
                          "더 비싼 안에서 중단이 줄어드는 것은 확인되지 않았습니다.")

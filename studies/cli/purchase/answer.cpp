@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
+#include "models/mechanisms/scaling.hpp"
 #include "studies/cli/purchase/sections.hpp"
 #include "studies/study/plan_design.hpp"
 
@@ -34,7 +35,9 @@ std::string four_figures(const Phrasing& p, const Candidate& design) {
   const std::string down = big_figure(
       say("Down in an average year", "연평균 중단"), p.time(design.down_s),
       p.purchase.allowance_s ? say("allowed: {}", "허용: {}", p.exact_time(*p.purchase.allowance_s))
-                             : say("no limit on this figure", "이 수치는 허용치 없음"));
+      : p.has_service_hours() || p.purchase.is_priced_in_hours
+          ? say("closed hours included", "서비스 시간 밖 포함")
+          : say("no limit on this figure", "이 수치는 허용치 없음"));
   if (p.purchase.currency.empty()) return tag("div", down, "four");
   const double later = c.buy - c.now;
   const std::string when = later >= 0.5 ? say("and {} later", "이후 {} 추가", p.money(later))
@@ -91,6 +94,8 @@ std::vector<std::string> objectives_met(const Phrasing& p, const Candidate& desi
             sentences.empty() ? "다음 목표를 지킵니다: {}." : "다음 목표도 지킵니다: {}.",
             say.names(others)));
   }
+  if (sentences.empty())
+    sentences.push_back(say("No objective was set.", "목표는 정하지 않았습니다."));
   return sentences;
 }
 
@@ -152,6 +157,30 @@ std::string why_chosen(const Phrasing& p, const Candidate& chosen) {
                                count, included);
 }
 
+/// When the members come that are not there from the first day on.
+void add_orders(const Phrasing& p, const Candidate& design, std::vector<std::string>& sentences) {
+  for (const TopologyGroup& group : design.compiled->topology->groups) {
+    if (!group.settings.has("scaling")) continue;
+    const Settings& scaling = group.settings.record("scaling");
+    int least = static_cast<int>(scaling.number("least"));
+    const std::vector<ScalingStage> stages = stages_of(scaling, group.members.size());
+    if (!goes_by_schedule(scaling)) {
+      sentences.push_back(
+          p.say("In {} {} members run at least, and up to {} as the load asks.",
+                "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.", safe(group.name),
+                least, scaling.number_or("most", static_cast<double>(group.members.size()))));
+    }
+    if (stages.empty()) continue;
+    std::string orders = p.say("{} now", "지금 {}대", least);
+    for (const ScalingStage& stage : stages) {
+      orders += p.say(", {} more after {}", ", {1} 뒤 {0}대 추가", stage.least - least,
+                      p.length(stage.at_s));
+      least = stage.least;
+    }
+    sentences.push_back(p.say("Orders for {}: {}.", "{} 주문: {}.", safe(group.name), orders));
+  }
+}
+
 Answer recommendation(const Phrasing& p, const Candidate& chosen) {
   const Wording& say = p.say;
   const std::string name = p.name(chosen);
@@ -165,6 +194,7 @@ Answer recommendation(const Phrasing& p, const Candidate& chosen) {
                                               : say("Choose{} {}", "선택: {1}", colon, name),
                 {why_chosen(p, chosen)},
                 four_figures(p, chosen)};
+  add_orders(p, chosen, answer.sentences);
   append(answer.sentences, objectives_met(p, chosen));
   add_bad_years(p, chosen, answer.sentences);
   return answer;

@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failing.hpp"
 #include "studies/cli/purchase/sections.hpp"
+#include "studies/purchase/accounts.hpp"
 #include "topologies/compiling/loads.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
@@ -16,15 +17,19 @@ namespace {
 std::string change_of_choice(const Phrasing& p, const Assumption& assumption,
                              const DoubtTrial& trial) {
   const Wording& say = p.say;
-  const std::string value =
-      tied(safe(trial.text)) +
-      (assumption.differs ? say(" (the other designs changed alike)", "(다른 안도 같은 비율로)")
-                          : "");
+  const std::string value = tied(safe(trial.text));
   const std::string head =
       tag("b", capital(p.name(assumption)) + ", " + tied(safe(assumption.input.text)) + ".");
   if (p.is_single()) {
     return head + say(" At {} the objective is {}.", " 값이 {}이면 목표 {}입니다.", value,
                       p.choice(trial));
+  }
+  if (assumption.differs) {
+    return tag("b", capital(p.name(assumption)) + ".") +
+           say(" With {} times its value in every design (here {} instead of {}) the choice is: "
+               "{}.",
+               " 모든 안에서 값이 {0}배이면(여기서는 {2} 대신 {1}) 선택이 바뀝니다: {3}.",
+               number(trial.factor), value, tied(safe(assumption.input.text)), p.choice(trial));
   }
   if (!trial.chosen)
     return head + say(" At {} no design is enough.", " 값이 {}이면 충분한 안이 없습니다.", value);
@@ -67,7 +72,7 @@ std::string doubts_without_effect(const Phrasing& p, std::size_t told) {
   std::size_t doubted = 0;
   std::size_t tried = 0;
   std::size_t changing = 0;
-  bool undecided = false;
+  std::vector<std::string> undecided;
   bool has_range = false;
   bool has_load = false;
   for (const Assumption& a : p.purchase.assumptions) {
@@ -75,7 +80,7 @@ std::string doubts_without_effect(const Phrasing& p, std::size_t told) {
     tried += a.is_tried ? 1 : 0;
     changing += p.purchase.first_change(a) != nullptr ? 1 : 0;
     if (!a.is_tried || p.purchase.first_change(a) != nullptr) continue;
-    undecided = undecided || !std::ranges::all_of(a.trials, &DoubtTrial::sure);
+    if (!std::ranges::all_of(a.trials, &DoubtTrial::sure)) undecided.push_back(p.name(a));
     has_range = has_range || a.has_range;
     has_load = has_load || (a.kind == Assumption::Kind::load && !a.has_range);
   }
@@ -98,7 +103,10 @@ std::string doubts_without_effect(const Phrasing& p, std::size_t told) {
             has_range ? say(" or at an end of its range", "(범위가 있으면 그 끝으로)") : "",
             has_load ? say(", or a quarter more load", ", 부하가 25% 늘어도") : "",
             p.is_single() ? say("verdict", "판정은") : say("choice", "선택은"),
-            undecided ? say(" or undecided", "같거나 미정입니다") : say("", "같습니다")));
+            undecided.empty() ? say("", "같습니다") : say(" or undecided", "같거나 미정입니다")));
+  }
+  if (!undecided.empty()) {
+    sentences.push_back(say("Undecided: {}.", "미정: {}.", say.names(undecided, 2)));
   }
   if (tried == 0 && doubted > 0) {
     sentences.push_back(say("No other values were tried.", "다른 값은 시험하지 않았습니다."));
@@ -109,13 +117,31 @@ std::string doubts_without_effect(const Phrasing& p, std::size_t told) {
   return joined(sentences, " ");
 }
 
+std::string price_in_service_hours(const Phrasing& p, double price) {
+  const Settings& objectives = p.lead()->compiled->topology->objectives.settings;
+  std::string hours;
+  if (objectives.has("service_hours")) {
+    const Settings& open = objectives.record("service_hours");
+    hours = fmt::format(" ({} {})", safe(open.text("days")), safe(open.text("hours")));
+  }
+  return p.say(
+      "An hour down costs {} in the service hours{}, and nothing outside them. Down in them: {} a "
+      "year.",
+      "중단 한 시간의 손실은 서비스 시간{1}에는 {0}이고, 그 밖에는 없습니다. 서비스 시간 중 중단은 "
+      "연간 {2}입니다.",
+      p.price(price), hours,
+      p.time(priced_downtime_s(service_of(p.purchase, p.lead()->planned.estimates))));
+}
+
 std::string price_of_downtime(const Phrasing& p) {
   const Wording& say = p.say;
   const double price = p.purchase.price_of_hour.value_or(0.0);
   if (!(price > 0)) return {};
-  std::string text = say("An hour down costs {}, day and night.",
-                         "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.price(price));
-  if (std::ranges::count(p.purchase.asked.bounds, kInServiceHours, &Bound::measure) > 0) {
+  std::string text = p.purchase.is_priced_in_hours
+                         ? price_in_service_hours(p, price)
+                         : say("An hour down costs {}, day and night.",
+                               "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.price(price));
+  if (!p.purchase.is_priced_in_hours && p.has_service_hours()) {
     text += say(" Hours outside the service hours cost as much.",
                 " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
   }
@@ -127,11 +153,11 @@ std::string price_of_downtime(const Phrasing& p) {
       text += say(" Somewhere between {} and {}, {} becomes the cheapest.",
                   " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.", p.money(even.low),
                   p.money(even.high), p.rival(*rival));
-    } else if (rival->more_down_s.value > 0) {
+    } else if (rival->more_priced_s.value > 0) {
       text += say(" Below {} on average, {} is the cheapest.",
-                  " 평균 손실이 {} 아래이면 가장 싼 안: {}.", p.money(even), p.rival(*rival));
+                  " 평균 손실이 {} 미만이면 가장 싼 안: {}.", p.money(even), p.rival(*rival));
     } else {
-      text += say(" Above {}, {} is the cheapest.", " 손실이 {} 위이면 가장 싼 안: {}.",
+      text += say(" Above {}, {} is the cheapest.", " 손실이 {}보다 크면 가장 싼 안: {}.",
                   p.money(even), p.rival(*rival));
     }
   }
@@ -160,7 +186,7 @@ std::string room_for_prices(const Phrasing& p) {
       !(room >= 0.01 && room <= 1)) {
     return {};
   }
-  return p.say("With prices up to {} higher, the choice still costs less than {}.",
+  return p.say("With its own prices up to {} higher, the choice still costs less than {}.",
                "이 안의 가격이 {}까지 올라도 다음으로 싼 안({})보다 쌉니다.",
                tied(p.say.share(std::floor(100 * room) / 100)), p.rival(*second));
 }
@@ -178,13 +204,13 @@ std::string span_of_time(const Phrasing& p) {
   }
   const bool all_at_once = lead.costs.buy > 0 && lead.compiled->system->costs.purchases.empty();
   if (!p.is_decided() || !all_at_once || !load_grows(*lead.compiled->topology)) return {};
-  if (const Candidate* const first = p.at(purchase.of_first_year)) {
+  if (!purchase.of_first_year.empty()) {
     return p.say(
         "The load grows, and all is bought on the first day for {}. For the first year alone {} "
         "would do; buying in stages was not compared.",
         "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 {}(으)로 충분합니다. "
         "나누어 사는 안은 비교하지 않았습니다.",
-        p.lifetime(), p.name(*first));
+        p.lifetime(), p.name(Candidate{.planned = {}, .options = purchase.of_first_year}));
   }
   return p.say("All parts of this design are paid on the first day, though the load comes later.",
                "부하는 나중에 늘지만, 이 안은 모든 부분을 첫날에 삽니다.");

@@ -100,12 +100,13 @@ class Plane {
     const Wording& say = p_.say;
     const double bottom = y_of(0);
     std::string out;
+    std::string over_lines;
     if (const std::optional<double> allowed_s = p_.purchase.allowance_s) {
       const double y = y_of(*allowed_s);
       const std::string words = say("allowed: {}", "허용: {}", p_.exact_time(*allowed_s));
       out += rectangle({kArea.at, kArea.wide, y - kArea.at.y}, "#f7e6de") +
-             rectangle({{kArea.at.x, y - 0.6}, kArea.wide, 1.2}, kMiss) +
-             label({kArea.at.x + kArea.wide - 3, y - 4}, words, "end", "miss");
+             rectangle({{kArea.at.x, y - 0.6}, kArea.wide, 1.2}, kMiss);
+      over_lines = label({kArea.at.x + kArea.wide - 3, y - 4}, words, "end", "miss");
       taken_.push_back({{kArea.at.x + kArea.wide - width_of(words), y - 14}, width_of(words), 15});
     }
     const double unit_s = top_s_ > 6 * 86400  ? 86400
@@ -126,7 +127,7 @@ class Plane {
       out += rectangle({{x_of(amount), bottom}, 0.6, 4}, "#1b2228") +
              label({x_of(amount), bottom + 14}, money(amount), "middle", "soft");
     }
-    return out +
+    return out + over_lines +
            label({kArea.at.x, 9}, say("Down in an average year", "연평균 중단"), "start", "soft") +
            label({kArea.at.x + kArea.wide, bottom + 27},
                  say("{} paid in {}", "{1} 동안 낼 돈({0})", safe(p_.purchase.currency),
@@ -208,11 +209,11 @@ std::string hundred_dots(const Phrasing& p, const YearOdds& odds, double x) {
   const std::optional<double> allowed_s = p.purchase.allowance_s;
   const std::array shares{odds.calm, odds.within, odds.above};
   const std::array<int, 3> dots = dots_of(shares);
-  const std::array words{
-      say("up to {} down", "중단 {} 이하",
-          p.exact_time(std::min(kCalmYear_s, allowed_s.value_or(kCalmYear_s)))),
-      allowed_s ? say("up to {}", "{} 이하", p.exact_time(*allowed_s)) : say("longer", "그 이상"),
-      say("more than allowed", "허용치 초과")};
+  const std::array words{say("up to {} down", "중단 {} 이하",
+                             p.exact_time(std::min(kCalmYear_s, allowed_s.value_or(kCalmYear_s)))),
+                         allowed_s ? say("up to {}", "중단 {} 이하", p.exact_time(*allowed_s))
+                                   : say("longer", "그 이상"),
+                         say("more than allowed", "허용치 초과")};
   std::string out;
   int drawn = 0;
   double y = 61;
@@ -249,7 +250,9 @@ std::string cost_against_downtime(const Phrasing& p) {
   });
   Plane plane(p, designs);
   std::string shapes = plane.axes();
-  for (const Candidate* const design : designs) shapes += plane.mark(*design);
+  for (const Candidate* const design : designs)
+    shapes += design == p.lead() ? "" : plane.mark(*design);
+  shapes += plane.mark(*p.lead());  // on top
   for (const Candidate* const design : designs) shapes += plane.name(*design);
   const std::size_t all = p.purchase.designs.size();
   return drawing(p.say("What it costs, and how long it is down", "비용과 중단 시간"),
@@ -283,7 +286,9 @@ std::string cost_by_year(const Phrasing& p) {
   for (const Candidate* const design : designs) {
     for (const PurchaseYear& year : design->years) most = std::max(most, year.paid + year.lost);
   }
-  if (!(most > 0) || designs.front()->years.size() < 2) return {};
+  if (!(most > 0) ||
+      std::ranges::any_of(designs, [](const Candidate* d) { return d->years.size() < 2; }))
+    return {};
   std::string shapes =
       R"svg(<defs><pattern id="expected" width="4" height="4" patternUnits="userSpaceOnUse" )svg"
       R"svg(patternTransform="rotate(45)"><rect width="4" height="4" fill="#f7e6de"/>)svg"
@@ -301,7 +306,10 @@ std::string cost_by_year(const Phrasing& p) {
                           design == p.lead() ? kPick : kOther) +
                 rectangle({{left, top}, 0.78 * each, high(years[y].lost)}, "url(#expected)");
       if (y > 0 && y + 1 < years.size()) continue;
-      shapes += label({y == 0 ? left : left + 0.78 * each, top - 3},
+      // An amount is wider than its bar, so it stands above the next bar, too.
+      const PurchaseYear& next = years[y == 0 ? 1 : y - 1];
+      const double above = std::min(top, kGround - high(next.paid + next.lost)) - 3;
+      shapes += label({y == 0 ? left : left + 0.78 * each, above},
                       to_digits(years[y].paid + years[y].lost, 3), y == 0 ? "start" : "end") +
                 label({left + 0.39 * each, kGround + 11}, std::to_string(y + 1), "middle", "soft");
     }
@@ -319,14 +327,19 @@ std::string downtime_by_cause(const Phrasing& p) {
   const std::vector<Cause> causes = causes_of_lead(p);
   std::string shapes;
   double y = 0.0;
-  for (const Cause& cause : first_of(causes, 5)) {
-    if (cause.share.value < 0.005) break;
-    const double wide = 240 * cause.share.value;
-    shapes += label({0, y + 10}, safe(shortened(cause.words, 48))) +
+  double rest = 1.0;
+  const auto add_bar = [&](const std::string& words, double share) {
+    const double wide = 240 * share;
+    shapes += label({0, y + 10}, safe(shortened(words, 48))) +
               rectangle({{0, y + 14}, wide, 8}, kOther) +
-              label({wide + 4, y + 22}, safe(p.say.share(cause.share.value)), "start", "bold");
+              label({wide + 4, y + 22}, safe(p.say.share(share)), "start", "bold");
     y += 27;
+    rest -= share;
+  };
+  for (const Cause& cause : first_of(causes, 5)) {
+    if (cause.share.value >= 0.005) add_bar(cause.words, cause.share.value);
   }
+  if (!shapes.empty() && rest >= 0.05) add_bar(p.say("all other causes", "그 밖의 원인"), rest);
   if (shapes.empty()) return {};
   return drawing(p.say("Downtime by cause", "원인별 중단 시간"),
                  p.is_single() ? "" : capital(p.name(*p.lead())), y, shapes);

@@ -262,8 +262,10 @@ std::string method_html(const Phrasing& p, const std::string& command) {
     add(say("Doubts", "가정 시험"), say("{} further plans, each with one value changed.",
                                         "값 하나씩을 바꾼 계획 {}번.", trials));
   }
-  if (p.lead() != nullptr)
-    add(say("Input", "입력"), tag("code", p.lead()->compiled->topology->input_hash));
+  if (p.lead() != nullptr) {
+    add(say("Digest of the design", "설계 해시"),
+        tag("code", p.lead()->compiled->topology->input_hash));
+  }
   add(say("Program", "프로그램"),
       "nines " + safe(version()) + (command.empty() ? "" : ": " + tag("code", safe(command))));
   return tag("div", tag("h2", say("How it was computed", "계산 방법")) + table_html({}, rows),

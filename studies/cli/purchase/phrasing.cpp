@@ -156,7 +156,11 @@ std::string Phrasing::small(std::size_t number) const {
 
 std::string Phrasing::length(double seconds) const {
   const double whole = std::round(seconds / kYear_s);
-  if (whole < 1 || std::fabs(seconds / kYear_s - whole) > 1e-6) return exact_time(seconds);
+  if (whole < 1 || std::fabs(seconds / kYear_s - whole) > 1e-6) {
+    const double months = 12 * seconds / kYear_s;
+    if (months < 1.5 || std::fabs(months - std::round(months)) > 1e-6) return exact_time(seconds);
+    return tied(say("{} months", "{}개월", std::llround(months)));
+  }
   return say(whole == 1 ? "{} year" : "{} years", "{}년", small(static_cast<std::size_t>(whole)));
 }
 

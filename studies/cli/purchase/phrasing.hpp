@@ -41,6 +41,10 @@ class Phrasing {
   double years() const { return purchase.lifetime_s / kYear_s; }
   bool is_single() const { return purchase.designs.size() == 1; }
   bool is_decided() const { return purchase.sure && purchase.chosen.has_value(); }
+  /// Whether the objective of availability holds in some hours only.
+  bool has_service_hours() const {
+    return std::ranges::count(purchase.asked.bounds, kInServiceHours, &Bound::measure) > 0;
+  }
   /// Whether downtime, failed requests or lost data have a price.
   bool has_losses() const;
   /// "downtime", "downtime and lost data": the losses that have a price.

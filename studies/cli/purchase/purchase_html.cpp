@@ -45,7 +45,7 @@ color:var(--ink)}
 .sheet svg{display:block;width:100%;height:auto;overflow:visible}
 .sheet text{font-size:10.4px;fill:var(--ink)}.sheet text.soft{fill:var(--soft)}
 .sheet text.pick{fill:var(--pick);font-weight:700}.sheet text.bold{font-weight:700}
-.sheet text.miss{fill:var(--miss);font-weight:400}
+.sheet text.miss{fill:var(--miss);font-weight:400;paint-order:stroke;stroke:#f7e6de;stroke-width:3px}
 .sheet .sign{margin-top:auto;border-top:.6mm solid var(--ink);padding-top:2.2mm;display:grid;
 grid-template-columns:1.35fr 1fr 1fr;gap:6mm;font-size:8.6pt;line-height:12pt}
 .sheet .sign i{display:inline-block;width:3mm;height:3mm;border:.3mm solid var(--ink);
@@ -75,7 +75,7 @@ vertical-align:bottom}
 )";
 
 /// About how many lines the sections take in the column of text.
-double lines_of(const std::vector<Section>& sections) {
+double lines_of(const std::vector<Section>& sections, Language language) {
   constexpr double kColumns = 50.0;
   double lines = 0.0;
   for (const Section& section : sections) {
@@ -85,36 +85,40 @@ double lines_of(const std::vector<Section>& sections) {
       lines += 0.26 + std::ceil((static_cast<double>(columns(text)) - of_tags) / kColumns);
     }
   }
-  return lines;
+  // Korean lines are higher, and break between words only.
+  return language == Language::korean ? 1.12 * lines : lines;
 }
 
 /// If the column is too long, alternatives are dropped first; then the type is smaller.
-std::string column_of(std::vector<Section> sections) {
+std::string column_of(std::vector<Section> sections, Language language) {
   constexpr double kMostLines = 35.0;
   std::erase_if(sections, [](const Section& section) { return section.paragraphs.empty(); });
   for (Section& section : sections) {
     const bool may_drop = section.paragraphs.size() > section.fewest;
-    if (may_drop && lines_of(sections) > kMostLines) section.paragraphs.pop_back();
+    if (may_drop && lines_of(sections, language) > kMostLines) section.paragraphs.pop_back();
   }
   std::string out;
   for (const Section& section : sections) {
     out += tag("h2", section.heading);
     for (const std::string& text : section.paragraphs) out += tag("p", text);
   }
-  return tag("div", out, lines_of(sections) > kMostLines ? "dense" : "");
+  return tag("div", out, lines_of(sections, language) > kMostLines ? "dense" : "");
 }
 
 std::string reasons_html(const Phrasing& p, Drawings drawings) {
   if (p.lead() == nullptr) return {};
   if (!p.purchase.sure && !p.is_single()) {
-    return tag("div", column_of({what_it_rests_on(p)}) + tag("div", cost_against_downtime(p)),
+    return tag("div",
+               column_of({what_it_rests_on(p)}, p.language) + tag("div", cost_against_downtime(p)),
                "two");
   }
   std::string column =
       p.is_decided() && !p.is_single()
-          ? column_of({why_not_less(p), what_more_buys(p), what_remains(p), what_it_rests_on(p)})
+          ? column_of({why_not_less(p), what_more_buys(p), what_remains(p), what_it_rests_on(p)},
+                      p.language)
           : column_of(
-                {what_takes_it_down(p), what_would_help(p), what_remains(p), what_it_rests_on(p)});
+                {what_takes_it_down(p), what_would_help(p), what_remains(p), what_it_rests_on(p)},
+                p.language);
   if (drawings == Drawings::without) return column;
   const std::string first = p.is_single() ? downtime_by_cause(p) : cost_against_downtime(p);
   return tag("div", column + tag("div", first + hundred_years(p) + cost_by_year(p)), "two");

@@ -62,11 +62,14 @@ std::string doubts_text(const Study& study, const Purchase& purchase, const Pain
     doubted += a.is_doubted() ? 1 : 0;
     for (const DoubtTrial& trial : a.trials) {
       if (trial.sure && trial.chosen == purchase.chosen) continue;
-      lines +=
-          fmt::format("  if {} is {} and not {}: {}\n", a.input.name(), trial.text, a.input.text,
-                      !trial.sure    ? "undecided"
-                      : trial.chosen ? study.label(*trial.chosen)
-                                     : "no design meets the objectives");
+      lines += fmt::format(
+          "  if {} is {} and not {}{}: {}\n", a.input.name(), trial.text, a.input.text,
+          a.differs
+              ? fmt::format(", and {} times its value in every other design", number(trial.factor))
+              : "",
+          !trial.sure    ? "undecided"
+          : trial.chosen ? study.label(*trial.chosen)
+                         : "no design meets the objectives");
     }
   }
   if (tried == 0) return {};

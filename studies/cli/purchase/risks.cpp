@@ -147,6 +147,16 @@ void join_members(const Phrasing& p, const Topology& topology, std::vector<Cause
   std::ranges::stable_sort(causes, std::greater<>(), [](const Cause& c) { return c.share.value; });
 }
 
+/// A plan counts overload as downtime, unless the service says how much is enough. Then only
+/// degraded time far beyond the downtime is of another kind.
+bool is_all_counted(const Phrasing& p, const ServiceEstimates& s) {
+  const auto& services = p.lead()->compiled->topology->services;
+  const auto own = std::ranges::find(services, s.name, &TopologyService::name);
+  return p.purchase.runs_of_plan > 0 && own != services.end() &&
+         !own->settings.given("serves_at_least") && s.degraded_per_year_s &&
+         s.degraded_per_year_s->low <= 2 * s.downtime_per_year_s.high;
+}
+
 std::string data_losses(const Phrasing& p) {
   Estimate a_year{0.0, 0.0, 0.0};
   for (const GroupEstimates& group : p.lead()->planned.estimates.groups) {
@@ -221,7 +231,9 @@ Section what_would_help(const Phrasing& p) {
   if (causes.size() < 2 || !p.is_single()) return section;
   const Estimate& down_s = p.lead()->down_s;
   const std::optional<double>& allowed_s = p.purchase.allowance_s;
-  const double per_s = p.purchase.price_of_hour.value_or(0.0) / 3600.0;
+  // The shares of the causes are of all hours, and say nothing of the priced hours.
+  const double per_s =
+      p.purchase.is_priced_in_hours ? 0.0 : p.purchase.price_of_hour.value_or(0.0) / 3600.0;
   // Outages seldom overlap, so the other causes keep their downtime.
   for (const auto& [words, share] : first_of(causes, 2)) {
     if (share.value < 0.1) break;
@@ -253,7 +265,9 @@ Section what_remains(const Phrasing& p) {
   }
   if (p.is_decided() && !p.is_single()) sentences.push_back(main_causes(p));
   sentences.push_back(data_losses(p));
-  if (sheds_load(s) && s.degraded_per_year_s) {
+  if (const std::string work = unfinished_work(p.say, p.lead()->planned.estimates); !work.empty())
+    sentences.push_back(safe(work) + ".");
+  if (sheds_load(s) && s.degraded_per_year_s && !is_all_counted(p, s)) {
     sentences.push_back(
         p.say("It also turns some requests away for {} a year, which does not count as downtime.",
               "그 밖에 연간 {} 동안 일부 요청을 거절하지만, 중단으로 세지 않았습니다.",

@@ -58,13 +58,26 @@ const TopologyGroup* group_with(const Topology& topology, const std::vector<std:
   return found;
 }
 
+/// Whether the load was too large in the outages that it began. Else it only met a failure from
+/// hours without any load.
+bool was_too_much(const ServiceEstimates& service, const BlameShare& of_load) {
+  const auto is_of_load = [](const BlameShare& set) {
+    const std::string& name = set.names.front();
+    return name == kLoadAlone || name.ends_with(": full") || name.ends_with(": overload");
+  };
+  const double began_s = of_load.share.value * service.downtime_per_year_s.value;
+  return std::ranges::any_of(service.by_set, is_of_load) ||
+         (service.saturated_per_year_s && service.saturated_per_year_s->high > 0.5 * began_s);
+}
+
 /// By what began the outages, where more than failures matter; else empty.
 Shares by_origin(const Teller& teller, const ServiceEstimates& service) {
   const std::string failures = teller.say("failures", "고장");
   Shares shares;
   double touched = 0.0;
   for (const BlameShare& origin : service.by_origin) {
-    const auto* const words = words_for(origin.names.front());
+    const bool only_met = origin.names.front() == "load" && !was_too_much(service, origin);
+    const auto* const words = only_met ? nullptr : words_for(origin.names.front());
     add_cause(shares, words != nullptr ? teller.say(words->first, words->second) : failures,
               origin.share);
     if (words != nullptr) touched += origin.share.value;

@@ -137,10 +137,24 @@ std::string scope_of(const Teller& teller) {
   return text;
 }
 
+std::string unfinished_work(const Wording& say, const Estimates& estimates) {
+  for (const GroupEstimates& group : estimates.groups) {
+    for (const FigureEstimate& figure : group.figures) {
+      if (figure.measure->key != "work_left_over_per_year" || figure.estimate.low < 1) continue;
+      return say(
+          "Work on {} is left over {:.0f} times a year; what is not done causes no downtime here",
+          "{} 작업이 연간 {:.0f}번 끝나지 않음. 하지 않은 작업의 중단은 세지 않음", group.name,
+          figure.estimate.value);
+    }
+  }
+  return {};
+}
+
 SummaryLines warning_lines(const Teller& teller) {
   SummaryLines lines;
   for (const std::string& text :
-       {weakness_of_runs(teller), single_points(teller), shortfall(teller)}) {
+       {weakness_of_runs(teller), single_points(teller), shortfall(teller),
+        unfinished_work(teller.say, teller.report.estimates)}) {
     if (!text.empty()) lines.push_back({teller.say("Warning", "경고"), text, Tone::warm});
   }
   return lines;

@@ -52,6 +52,8 @@ std::string causes_of(const Teller& teller, const ServiceEstimates& service);
 
 // caveats.cpp
 std::string scope_of(const Teller& teller);
+/// Empty: planned work is left over less than once a year.
+std::string unfinished_work(const Wording& say, const Estimates& estimates);
 SummaryLines warning_lines(const Teller& teller);
 SummaryLines left_out_lines(const Teller& teller);
 SummaryLines input_lines(const Teller& teller);

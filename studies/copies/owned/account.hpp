@@ -37,6 +37,7 @@ struct SeenOutages {
   double outages = 0.0;
   double first_outages = 0.0;  ///< of their run: the mean is the probability of any outage
   double in_hours_s = 0.0;     ///< downtime in service hours
+  double priced_s = 0.0;       ///< downtime in the priced hours of the service
   double unlisted_s = 0.0;     ///< downtime by sets that were not on the list
   std::map<std::uint32_t, double> by_cause;  ///< see Causes
   KeptDown::Times by_set;

@@ -196,6 +196,8 @@ void OwnedOutages::settle(Outage& outage, double t_s) {
   ledger_.amounts[Harms::downtime(outage.service)] += time_s;
   seen.by_cause[outage.cause] += time_s;
   seen.in_hours_s += account_.weight * in_hours_s(from_s, t_s);
+  if (const auto& priced = ledger_.system.services[outage.service].priced_hours)
+    seen.priced_s += account_.weight * priced->counted_s(from_s, t_s);
   if (outage.unlisted) seen.unlisted_s += time_s;
 }
 
