@@ -96,11 +96,12 @@ if [ "$long" = yes ]; then timed "coverage of the intervals" suite build/release
 watched=debug programs="engine_tests blocks_tests topologies_tests" labels='engine|topologies'
 if [ "$long" = yes ]; then
   watched=undefined labels+='|studies|cli|gui'
-  programs+=" nines nines-gui drawing_tests playback_tests study_tests cli_tests gui_tests"
+  programs+=" nines nines-gui drawing_tests playback_tests study_tests cli_tests gui_tests lesson_tests"
 fi
 timed "build: sanitizers" build $watched "$programs" --preset $watched
 timed "engine and language with sanitizers" suite build/$watched -L "$labels" -LE clock
 if [ "$long" = yes ]; then
+  timed "lessons with sanitizers" one build/undefined/tests/lesson_tests --gtest_brief=1
   timed "build: fuzzer" build fuzz reader_fuzz --preset fuzz
   timed "fuzzing the reader for ten minutes" one fuzz
 fi

@@ -150,7 +150,8 @@ Section what_more_buys(const Phrasing& p) {
               p.money(more_to_pay(p, *at_once)), p.lifetime()));
     section.fewest = 2;
   } else if (at_once != nullptr) {
-    std::ranges::stable_partition(better, [&](const Candidate* d) { return d == at_once; });
+    std::stable_partition(better.begin(), better.end(),
+                          [&](const Candidate* d) { return d == at_once; });
   }
   for (const Candidate* const design : first_of(better, 2 - section.paragraphs.size())) {
     section.paragraphs.push_back(dearer_design(p, *design));
