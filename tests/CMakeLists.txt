@@ -114,7 +114,8 @@ nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studi
 nines_test(study_tests LABEL studies
   SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp studies/store_test.cpp typing.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
-nines_test(purchase_tests LABEL reference SOURCES studies/purchase_test.cpp LIBRARIES nines_cli)
+nines_test(purchase_tests LABEL reference
+  SOURCES studies/purchase_test.cpp studies/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
   SOURCES studies/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
 add_dependencies(lesson_tests nines)
