@@ -443,6 +443,15 @@ WarmUp prepare(const System& system, const Campaign& campaign) {
       }
     }
   }
+  // All runs begin at the same hour of the week, so the rest of a week weighs too much or too
+  // little.
+  const auto is_priced_in_hours = [](const auto& s) { return s.priced_hours != nullptr; };
+  if (campaign.steady_state && std::ranges::any_of(system.services, is_priced_in_hours) &&
+      campaign.horizon_s < kYear_s && std::fmod(campaign.horizon_s, 7 * 86400.0) != 0) {
+    throw std::invalid_argument(
+        "--steady-state: downtime has a price in the service hours alone, so a run must last whole "
+        "weeks or a year at least: write --horizon 4week");
+  }
   if (campaign.steady_state && system.scripted) {
     throw std::invalid_argument(
         "--steady-state: the topology has faults or other events at stated times from the start, "

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/compiled/serving.hpp"
 #include "models/mechanisms/profile.hpp"
 #include "models/mechanisms/rent.hpp"
@@ -191,12 +192,20 @@ class Scaling final : public Reaction {
     }
   }
 
+  /// The members of later stages do not stand in for a failed member, unless members are replaced.
+  std::size_t members_to_be_had(const Reading& r) const {
+    if (!plan_.by_schedule || plan_.gives_up != kNone<LawId>) return plan_.members.size();
+    int most = least(r);
+    for (const auto& [level, members] : plan_.least) most = std::max(most, members);
+    return static_cast<std::size_t>(most);
+  }
+
   void bring_or_take(Context& context) const {
     int more = context.cell(plan_.wanted);
     for (const Member& member : plan_.members) {
       if (is_there(context, member) || context.pending(member.starts)) --more;
     }
-    for (const Member& member : plan_.members) {
+    for (const Member& member : first_of(plan_.members, members_to_be_had(context))) {
       if (more <= 0) break;
       const bool free = !is_there(context, member) && !context.pending(member.starts);
       if (!free || !is_well(context, member) || !is_present(context, member)) continue;
@@ -387,6 +396,7 @@ void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings
   for (const auto& [level, least] : plan.least) watches.follow(level);
   plan.by_schedule = goes_by_schedule(settings);
   for (const ScalingStage& stage : stages_of(settings, group.members.size())) {
+    if (!plan.stages.empty() && stage.least <= plan.stages.back().least) continue;
     plan.stages.push_back(
         {stage.least,
          model.timer(fmt::format("{}/stage/{}", of, stage.least),

@@ -86,13 +86,14 @@ void Rules::stages_fit(const Settings& scaling) const {
   const double most = scaling.number_or("most", members);
   for (const Entry& entry : scaling.table("stages")) {
     const Settings& own = entry.settings;
-    if (!own.has("at") || own.has_refused("least")) continue;
-    const double least = own.number_or("least", most);
-    const Place place = own.has("least") ? own.at("least").place : entry.name.place;
+    // A stage without `least` orders the rest, which a factor `count` may leave empty.
+    if (!own.has("at") || !own.has("least")) continue;
+    const double least = own.number("least");
+    const Place place = own.at("least").place;
     const auto covers = [&](const ScalingStage& other) {
       return other.at_s <= own.number("at") && other.least >= least;
     };
-    if (own.has("least") && least > members) {
+    if (least > members) {
       tell(place, fmt::format("'least' is {}, but group '{}' has {} members", least, group_.name,
                               members));
     } else if (least > most) {

@@ -157,6 +157,17 @@ TEST(Scaling, HasTheMembersOfEachStageFromItsTimeOn) {
       (std::vector<int>{6, 4, 50}));
 }
 
+/// The fourth member fails on the first day and goes in the evening. It is not repaired by the
+/// morning, and the fifth is not bought before its stage.
+TEST(Scaling, WaitsForARepairAndNotForTheMembersOfALaterStage) {
+  const std::string text = group(5, 5,
+                                 "by: schedule, least: 2, start: 0s, schedule: {day: {hours: "
+                                 "08:00-20:00, least: 4}}, stages: {rest: {at: 60h}}") +
+                           "faults: [{component: w-4, at: 10h, for: 25h}]\n";
+  EXPECT_EQ(usable_at(text, {9 * kHour_s, 33 * kHour_s, 36 * kHour_s, 61 * kHour_s}),
+            (std::vector<int>{4, 3, 4, 50}));
+}
+
 /// A release goes through the members that there are, a quarter of them at a time, and not through
 /// those that scaling has taken away.
 TEST(Scaling, IsWorkedOnWithWhoIsThere) {

@@ -317,6 +317,26 @@ TEST(Purchase, InStagesPaysLaterAndIsDownAsTheBinomialSumSays) {
   EXPECT_TRUE(says(text, "at once, 7 hosts: 300 USD more to pay in three years"));
 }
 
+TEST(Purchase, TellsOnlyTheOrdersThatArePlaced) {
+  const auto words = [](const std::string& study, const std::string& stages) {
+    return words_of(bought(
+        "factors:\n  hosts: {count: \"host-[1..9]\", values: [7, 8]}\n" + study +
+            "plan: {runs_at_most: 1280}\n",
+        cluster("", "",
+                ", scaling: {by: schedule, least: 5, start: 0s, stages: {" + stages + "}}")));
+  };
+  // With seven hosts the last stage has none left to order.
+  const std::string text = words("", "second: {at: 1y, least: 7}, rest: {at: 2y}");
+  EXPECT_TRUE(says(text, "Buy 7 hosts"));
+  EXPECT_TRUE(says(text, "Orders for hosts: 5 now, 2 more after one year."));
+  const std::string late = words(
+      "  bought: {choices: {late: {}, at once: {groups.hosts.scaling.stages: none, "
+      "groups.hosts.scaling.least: 7}}}\n",
+      "rest: {at: 30month}");
+  EXPECT_TRUE(says(late, "Buy: 7 hosts, bought at once"));
+  EXPECT_FALSE(says(late, "was not compared"));
+}
+
 TEST(Purchase, KeepsWhatIsOwnedWhenItIsWrittenOut) {
   const Loaded loaded = load_topology("a.yaml", "nines: 1\n" + cluster(", owned: 4", "", ""), {});
   ASSERT_TRUE(loaded.topology);

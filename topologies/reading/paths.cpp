@@ -294,11 +294,11 @@ void make_changes(const std::vector<Change>& changes, Node& root) {
     Records records{&document_record()};
     const Parameter* table = nullptr;  // whose names come next
     Node* parent = nullptr;
-    bool is_record = false;
+    bool is_map = false;
     for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
       const std::string& key = change.path[depth];
       parent = node;
-      is_record = false;
+      is_map = table != nullptr && depth > 1;
       const Place place = change.has_place ? change.value.place : node->place;
       node = &entry_of(*node, key, records, place, near[depth]);
       if (table != nullptr) {
@@ -307,11 +307,13 @@ void make_changes(const std::vector<Change>& changes, Node& root) {
       }
       const std::vector<const Parameter*> parameters = called(records, key);
       records = records_under(parameters);
-      is_record = !parameters.empty() && parameters.front()->type == Type::record;
+      is_map =
+          !parameters.empty() && depth > 1 &&
+          (parameters.front()->type == Type::record || parameters.front()->type == Type::table);
       if (!parameters.empty() && parameters.front()->type == Type::table)
         table = parameters.front();
     }
-    if (is_record && removes_setting(change)) {
+    if (is_map && removes_setting(change)) {
       std::erase_if(parent->entries,
                     [&](const MapEntry& entry) { return entry.key.text == change.path.back(); });
       continue;

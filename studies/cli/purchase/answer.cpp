@@ -170,9 +170,12 @@ void add_orders(const Phrasing& p, const Candidate& design, std::vector<std::str
                 "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.", safe(group.name),
                 least, scaling.number_or("most", static_cast<double>(group.members.size()))));
     }
-    if (stages.empty()) continue;
+    // Else the load or the hours of the week order members, too.
+    if (stages.empty() || !goes_by_schedule(scaling) || !scaling.table("schedule").empty())
+      continue;
     std::string orders = p.say("{} now", "지금 {}대", least);
     for (const ScalingStage& stage : stages) {
+      if (stage.least <= least || stage.at_s >= p.purchase.horizon_s) continue;
       orders += p.say(", {} more after {}", ", {1} 뒤 {0}대 추가", stage.least - least,
                       p.length(stage.at_s));
       least = stage.least;

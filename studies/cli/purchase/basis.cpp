@@ -202,7 +202,10 @@ std::string span_of_time(const Phrasing& p) {
                      p.exact_time(purchase.horizon_s), p.lifetime()),
                "miss");
   }
-  const bool all_at_once = lead.costs.buy > 0 && lead.compiled->system->costs.purchases.empty();
+  const auto buys_later = [](const Candidate& d) {
+    return d.has_figures() && !d.compiled->system->costs.purchases.empty();
+  };
+  const bool all_at_once = lead.costs.buy > 0 && std::ranges::none_of(purchase.designs, buys_later);
   if (!p.is_decided() || !all_at_once || !load_grows(*lead.compiled->topology)) return {};
   if (!purchase.of_first_year.empty()) {
     return p.say(
