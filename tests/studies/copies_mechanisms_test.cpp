@@ -92,8 +92,11 @@ TEST(Copies, CountWhatPlainRunsCountWithEveryMechanism) {
     if (!plan) continue;
     const auto worker = make_worker(*system, campaign, {}, plan);
     RunsSummary copies;
-    for (std::uint32_t run = 0; copies.events < effort(100'000U, 1'000'000U);
-         run += kRunsPerBlock) {
+    // One run may weigh several hundred: fewer runs than that do not show the spread.
+    const auto is_enough = [&] {
+      return copies.events >= (copies.runs < 640 ? 1'000'000U : effort(100'000U, 1'000'000U));
+    };
+    for (std::uint32_t run = 0; !is_enough(); run += kRunsPerBlock) {
       copies.merge(static_cast<RunsSummary&>(*worker->block(run, kRunsPerBlock, never).summary));
     }
     campaign.runs = copies.runs;

@@ -41,7 +41,7 @@ BEYOND_A_SCHEMA = {
     "work-surge-without-a-word",
     # Load: what members can do, how many there are, who runs where.
     "scaling-without-capacity", "scaling-without-workload", "scaling-to-more-than-there-are",
-    "scaling-below-need", "work-in-steps-on-scaled", "overload-without-capacity",
+    "scaling-below-need", "stages-and-priced-hours", "work-in-steps-on-scaled", "overload-without-capacity",
     "overload-with-a-budget-for-nothing", "surges-without-workload", "work-at-a-time-and-day",
     "provisioning-without-room", "provisioning-more-than-there-are", "life-by-the-clock", "overload-of-unequal-members", "hours-that-never-hold", "spares-that-never-come", "room-for-no-such-thing", "scaling-towards-a-full-member", "room-for-too-few", "room-for-nobody", "first-host",
     # Money and doubt: what numbers are beside one another.
