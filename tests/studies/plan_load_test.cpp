@@ -248,6 +248,16 @@ TEST(PlanHorizon, IsTheLifetimeWhereAnythingGrowsAgesOrIsBought) {
   EXPECT_EQ(years(fails + "{buy: 1 EUR}", sale + ", growth: 1 %"), 7);
 }
 
+TEST(PlanHorizon, IsTheLifetimeWhereRentedMembersComeInStages) {
+  const Answer answer = planned(
+      servers("3") + "plan: {cost_tolerance: 1 EUR/y}\n",
+      "components: {users: {kind: client}, \"web-[1..9]\": {kind: node, cost: {run: 9 EUR/y}}}\n"
+      "groups: {web: {policy: active_active, members: web-*, scaling: {by: schedule, start: 0s, "
+      "stages: {rest: {at: 2y}}}}}\n"
+      "services: {site: {from: users, through: web}}\nobjectives: {availability: 99 %}\n");
+  EXPECT_NEAR(answer.design(1).cost_per_year, 9 * (2 * 1 + 3 * 3) / 5.0, 1e-6);
+}
+
 /// Once a run, half a year after its start: a longer run would dilute it.
 TEST(PlanHorizon, IsThatOfTheExperiment) {
   const Answer answer = planned(

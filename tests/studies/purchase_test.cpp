@@ -107,6 +107,8 @@ TEST(Purchase, OfAGeneratorAndASecondLineCostsWhatTheirOutagesAddUpTo) {
       "  second line: {choices: {none: {components.radio: none}, radio: {}}}\n";
   const Purchase purchase = bought(factors + kFewRuns, kPractice, 0);
   ASSERT_EQ(purchase.chosen, 3U);
+  // The generator saves 6 h a year for 1,000 USD, the radio 5 h for 500: the generator goes first.
+  EXPECT_EQ(purchase.wins_below, 1U);
   // A generator that does not start is repaired, or the grid returns: after 2 h on average.
   const double with_generator_h = 2 * (30.0 / 3600 + 0.05 * 2);
   // Alone in its group the grid takes over after each repair, and fails at that as often.
@@ -166,6 +168,15 @@ TEST(Purchase, IsNotToBeSignedWithoutAnAnswer) {
   const std::atomic<bool> at_once = true;
   const Purchase stopped = plan_purchase(study_of(kFeeds, rack("400")), {1, &at_once});
   EXPECT_TRUE(says(words_of(stopped), "Not decided yet"));
+}
+
+/// A plan errs as seldom as its confidence says, so the wrong choice is put in here.
+TEST(Purchase, IsUndecidedWhereFurtherRunsContradictThePlan) {
+  Purchase purchase = bought(kFeeds + "plan: {runs_at_most: 1280}\n", rack("900"));
+  ASSERT_TRUE(purchase.sure && purchase.chosen == 1U);
+  purchase.chosen = purchase.lead = 0;
+  compare_candidates(purchase, {.threads = 1});
+  EXPECT_FALSE(purchase.sure);
 }
 
 TEST(Purchase, OfOneDesignSaysWhetherItMeetsItsObjective) {
