@@ -229,10 +229,8 @@ class Scaling final : public Reaction {
   Plan plan_;
 };
 
-}  // namespace
-
-Parameter scaling_key() {
-  auto schedule = std::make_shared<Record>(
+std::shared_ptr<Record> schedule_record() {
+  return std::make_shared<Record>(
       Record{"schedule",
              "Smallest number of members in some hours; in all others it is `least`.",
              {parameter("hours", Type::hours, "Hours of each day.")
@@ -240,7 +238,10 @@ Parameter scaling_key() {
               parameter("days", Type::days, "Days of the week to which the entry applies.")
                   .by_default("mon-sun", "every day"),
               count("least", 1e6, "", "", "Smallest number of members then.").needed()}});
-  auto stage = std::make_shared<Record>(Record{
+}
+
+std::shared_ptr<Record> stage_record() {
+  return std::make_shared<Record>(Record{
       "stage",
       "A larger `least` from a time on, in all hours: members that are bought at a date.",
       {quantity(
@@ -250,6 +251,11 @@ Parameter scaling_key() {
            .above_zero(),
        count("least", 1e6, "", "",
              "Smallest number of members from then on. Default: all members.")}});
+}
+
+}  // namespace
+
+Parameter scaling_key() {
   auto record = std::make_shared<Record>();
   record->name = "scaling";
   record->help =
@@ -300,9 +306,9 @@ Parameter scaling_key() {
       quantity("down_tolerance", Dimension::fraction,
                "Share by which the use may stay below the target before members are removed.")
           .by_default("10 %", "Kubernetes 1.36, `--horizontal-pod-autoscaler-tolerance`"),
-      table("schedule", schedule,
+      table("schedule", schedule_record(),
             "Hours in which there are more members at least, whatever the load is."),
-      table("stages", stage,
+      table("stages", stage_record(),
             "Times from which there are more members at least, whatever the load is."),
       law_of_time("replaces_after",
                   "Time from the failure of a member until it is given up and a new one starts, as "
@@ -371,16 +377,7 @@ std::vector<std::pair<SignalId, int>> least_by_level(const std::string& group,
   return levels;
 }
 
-}  // namespace
-
-void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                     ModelBuilder& model) {
-  Scaling::Plan plan;
-  Watches watches;
-  const auto members = static_cast<double>(group.members.size());
-  const double period_s = settings.number("every");
-  plan.use = view.use;
-  plan.first_of_use = view.first_of_use;
+void take_rules(const Settings& settings, double members, Scaling::Plan& plan) {
   plan.by_requests = settings.text("by") == "requests";
   plan.most = static_cast<int>(settings.number_or("most", members));
   plan.target = settings.number("target");
@@ -391,18 +388,36 @@ void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings
   if (settings.at("up_members").is_default && settings.at("up_share").is_default) {
     std::swap(plan.grows_to, plan.most_more);
   }
-  const std::string of = group.name + "/scaling";
-  plan.least = least_by_level(group.name, settings, model);
-  for (const auto& [level, least] : plan.least) watches.follow(level);
-  plan.by_schedule = goes_by_schedule(settings);
+}
+
+void add_stages(const CompiledGroup& group, const Settings& settings, Scaling::Plan& plan,
+                ModelBuilder& model) {
   for (const ScalingStage& stage : stages_of(settings, group.members.size())) {
     if (!plan.stages.empty() && stage.least <= plan.stages.back().least) continue;
     plan.stages.push_back(
         {stage.least,
-         model.timer(fmt::format("{}/stage/{}", of, stage.least),
+         model.timer(fmt::format("{}/scaling/stage/{}", group.name, stage.least),
                      fmt::format("{} grows to {} members", group.name, stage.least)),
          model.law(deterministic(stage.at_s))});
   }
+}
+
+}  // namespace
+
+void compile_scaling(CompiledGroup& group, const GroupView& view, const Settings& settings,
+                     ModelBuilder& model) {
+  Scaling::Plan plan;
+  Watches watches;
+  const auto members = static_cast<double>(group.members.size());
+  const double period_s = settings.number("every");
+  plan.use = view.use;
+  plan.first_of_use = view.first_of_use;
+  take_rules(settings, members, plan);
+  const std::string of = group.name + "/scaling";
+  plan.least = least_by_level(group.name, settings, model);
+  for (const auto& [level, least] : plan.least) watches.follow(level);
+  plan.by_schedule = goes_by_schedule(settings);
+  add_stages(group, settings, plan, model);
   plan.wanted =
       model.cell({of + "/wanted", 0, static_cast<int>(members), plan.least.front().second});
   plan.asked = model.cell({of + "/asked", 0, static_cast<int>(members), 0});

@@ -45,7 +45,8 @@ color:var(--ink)}
 .sheet svg{display:block;width:100%;height:auto;overflow:visible}
 .sheet text{font-size:10.4px;fill:var(--ink)}.sheet text.soft{fill:var(--soft)}
 .sheet text.pick{fill:var(--pick);font-weight:700}.sheet text.bold{font-weight:700}
-.sheet text.miss{fill:var(--miss);font-weight:400;paint-order:stroke;stroke:#f7e6de;stroke-width:3px}
+.sheet text.miss{fill:var(--miss);font-weight:400;
+paint-order:stroke;stroke:#f7e6de;stroke-width:3px}
 .sheet .sign{margin-top:auto;border-top:.6mm solid var(--ink);padding-top:2.2mm;display:grid;
 grid-template-columns:1.35fr 1fr 1fr;gap:6mm;font-size:8.6pt;line-height:12pt}
 .sheet .sign i{display:inline-block;width:3mm;height:3mm;border:.3mm solid var(--ink);
