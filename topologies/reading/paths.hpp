@@ -37,8 +37,8 @@ struct Change {
   bool has_place = false;  ///< in the same text; else it takes the place of what it replaces
 };
 
-/// Makes changes in a document that has been read. Keys that exclude one that is set go, and
-/// `none` removes a map of settings from a group or a service.
+/// Makes changes in a document that has been read. A changed key removes the keys that exclude it.
+/// The value `none` removes a map of settings from a group or a service.
 void make_changes(const std::vector<Change>& changes, Node& root);
 
 }  // namespace nines
