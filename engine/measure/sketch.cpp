@@ -1,6 +1,7 @@
 #include "engine/measure/sketch.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <limits>
 
@@ -19,17 +20,28 @@ float rounded(double value) {
   if (!(value > std::numeric_limits<float>::min()) || value > std::numeric_limits<float>::max()) {
     return 0.0F;
   }
-  int exponent = 0;
-  const double fraction = std::frexp(value, &exponent);
-  return static_cast<float>(
-      std::ldexp(std::nearbyint(std::ldexp(fraction, kDigits)), exponent - kDigits));
+  constexpr std::uint64_t kLast = std::uint64_t{1}
+                                  << (std::numeric_limits<double>::digits - kDigits);
+  const auto bits = std::bit_cast<std::uint64_t>(value);
+  const std::uint64_t half = kLast / 2 - ((bits & kLast) == 0 ? 1 : 0);  // ties go to the even one
+  return static_cast<float>(std::bit_cast<double>((bits + half) & ~(kLast - 1)));
 }
 
 }  // namespace
 
-Sketch::Sketch(Bins bins, std::uint64_t zeros, double largest)
-    : bins_(std::move(bins)), zeros_(zeros), count_(zeros), largest_(largest) {
-  for (const auto& [number, bin] : bins_) count_ += bin.count;
+Sketch::Sketch(const Bins& bins, std::uint64_t zeros, double largest)
+    : zeros_(zeros), count_(zeros), largest_(largest) {
+  for (const auto& [number, bin] : bins) {
+    add(number, bin);
+    count_ += bin.count;
+  }
+}
+
+Sketch::Bins Sketch::bins() const {
+  Bins sorted = bins_;
+  std::sort(sorted.begin(), sorted.end(),
+            [](const auto& a, const auto& b) { return a.first < b.first; });
+  return sorted;
 }
 
 std::int32_t Sketch::bin(double value) {
@@ -41,8 +53,25 @@ double Sketch::value_of(const Bins::value_type& bin) {
   return arithmetic::exp((static_cast<double>(bin.first) + 0.5) * kLogGrowth);
 }
 
+std::uint32_t& Sketch::slot_of(std::int32_t bin) {
+  constexpr std::uint32_t kGolden = 0x9E3779B9U;  // Fibonacci hashing spreads neighbours evenly
+  const std::uint32_t hash = static_cast<std::uint32_t>(bin) * kGolden;
+  std::size_t at = (std::uint64_t{hash} * slots_.size()) >> 32U;
+  while (slots_[at] != 0 && bins_[slots_[at] - 1].first != bin) at = (at + 1) & (slots_.size() - 1);
+  return slots_[at];
+}
+
 void Sketch::add(std::int32_t bin, const Bin& more) {
-  Bin& here = bins_[bin];
+  if (2 * bins_.size() >= slots_.size()) {
+    slots_.assign(std::max<std::size_t>(16, 4 * slots_.size()), 0);
+    for (std::uint32_t i = 0; i < bins_.size(); ++i) slot_of(bins_[i].first) = i + 1;
+  }
+  std::uint32_t& slot = slot_of(bin);
+  if (slot == 0) {
+    bins_.emplace_back(bin, Bin{});
+    slot = static_cast<std::uint32_t>(bins_.size());
+  }
+  Bin& here = bins_[slot - 1].second;
   here.only = here.count == 0 || here.only == more.only ? more.only : 0.0F;
   here.count += more.count;
 }
@@ -70,7 +99,7 @@ double Sketch::at_rank(std::uint64_t rank) const {
   if (rank == count_) return largest_;
   std::uint64_t below = zeros_;
   if (rank <= below) return 0.0;
-  for (const Bins::value_type& bin : bins_) {
+  for (const Bins::value_type& bin : bins()) {
     below += bin.second.count;
     if (rank <= below) return std::min(value_of(bin), largest_);
   }
@@ -91,8 +120,7 @@ std::uint64_t Sketch::count_up_to(double value) const {
   if (value == 0) return below;
   const std::int32_t last = bin(value);
   for (const auto& [number, bin] : bins_) {
-    if (number > last) break;
-    below += bin.count;
+    if (number <= last) below += bin.count;
   }
   return below;
 }

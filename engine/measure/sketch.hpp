@@ -3,7 +3,8 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <utility>
+#include <vector>
 
 namespace nines {
 
@@ -20,11 +21,11 @@ class Sketch {
     float only = 0.0F;
     bool operator==(const Bin&) const = default;
   };
-  using Bins = std::map<std::int32_t, Bin>;
+  using Bins = std::vector<std::pair<std::int32_t, Bin>>;  ///< with their numbers
 
   Sketch() = default;
   /// From what another one says of itself.
-  Sketch(Bins bins, std::uint64_t zeros, double largest);
+  Sketch(const Bins& bins, std::uint64_t zeros, double largest);
   void add(double value, std::uint64_t times = 1);
   void merge(const Sketch& other);
 
@@ -38,16 +39,20 @@ class Sketch {
   std::uint64_t count_up_to(double value) const;
 
   std::uint64_t zeros() const { return zeros_; }
-  /// By number, ascending; see `value_of`.
-  const Bins& bins() const { return bins_; }
+  /// Sorted by number at each call; see `value_of`.
+  Bins bins() const;
   static std::int32_t bin(double value);
   /// What stands for all values of a bin: the only one, or its middle.
   static double value_of(const Bins::value_type& bin);
 
  private:
   void add(std::int32_t bin, const Bin& more);
+  std::uint32_t& slot_of(std::int32_t bin);
 
-  Bins bins_;
+  Bins bins_;  ///< in the order in which they were met
+  /// A hash table of the places in `bins_`, counted from 1, with linear probing. Every outage comes
+  /// here, and a map with a node for each bin takes up to a third of the time of a run.
+  std::vector<std::uint32_t> slots_;
   std::uint64_t zeros_ = 0;
   std::uint64_t count_ = 0;
   double largest_ = 0.0;

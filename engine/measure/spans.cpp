@@ -28,15 +28,16 @@ Curve kaplan_meier(const Sketch& whole, const Sketch& cut) {
     at_risk -= static_cast<double>(ended + lost);
   };
   fall(0.0, whole.zeros(), cut.zeros());
-  auto w = whole.bins().begin();
-  auto c = cut.bins().begin();
-  while (w != whole.bins().end() || c != cut.bins().end()) {
-    const bool take_whole =
-        w != whole.bins().end() && (c == cut.bins().end() || w->first <= c->first);
+  const Sketch::Bins whole_bins = whole.bins();
+  const Sketch::Bins cut_bins = cut.bins();
+  auto w = whole_bins.begin();
+  auto c = cut_bins.begin();
+  while (w != whole_bins.end() || c != cut_bins.end()) {
+    const bool take_whole = w != whole_bins.end() && (c == cut_bins.end() || w->first <= c->first);
     const std::int32_t bin = take_whole ? w->first : c->first;
     const double length_s = Sketch::value_of(take_whole ? *w : *c);
     const std::uint64_t ended = take_whole ? (w++)->second.count : 0;
-    const bool same = c != cut.bins().end() && c->first == bin;
+    const bool same = c != cut_bins.end() && c->first == bin;
     const std::uint64_t lost = same ? (c++)->second.count : 0;
     fall(std::min(length_s, whole.count() > 0 ? whole.largest() : 0.0), ended, lost);
   }

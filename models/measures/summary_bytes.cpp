@@ -31,11 +31,12 @@ struct Writer {
   }
   void operator()(const Sketch& sketch) const {
     to.count(sketch.zeros());
-    to.count(sketch.bins().size());
+    const Sketch::Bins bins = sketch.bins();
+    to.count(bins.size());
     if (sketch.count() == 0) return;
     to.number(sketch.largest());
     std::int64_t last = 0;  // bins as steps from one to the next; the first may be negative
-    for (const auto& [number, bin] : sketch.bins()) {
+    for (const auto& [number, bin] : bins) {
       const std::int64_t step = number - last;
       to.count(step >= 0 ? static_cast<std::uint64_t>(step) << 1U
                          : (static_cast<std::uint64_t>(-step) << 1U) | 1U);
@@ -116,9 +117,9 @@ struct Reader {
         bin.count >>= 1U;
         if (has_value) bin.only = from.small_number();
       }
-      bins.emplace_hint(bins.end(), static_cast<std::int32_t>(number), bin);
+      bins.emplace_back(static_cast<std::int32_t>(number), bin);
     }
-    sketch = Sketch(std::move(bins), zeros, largest);
+    sketch = Sketch(bins, zeros, largest);
   }
   void operator()(Spans& spans) const {
     const std::uint64_t some = from.count();

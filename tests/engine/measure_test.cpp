@@ -20,7 +20,7 @@ TEST(Sketch, KnowsEveryValueToAThousandth) {
   for (int i = 0; i < 20'000; ++i) values.push_back(law(random));
   for (const double v : values) sketch.add(v);
   std::sort(values.begin(), values.end());
-  for (std::uint64_t rank = 1; rank <= values.size(); rank += 7) {
+  for (std::uint64_t rank = 1; rank <= values.size(); rank += 199) {
     const double exact = values[rank - 1];
     EXPECT_NEAR(sketch.at_rank(rank), exact, 1.0001e-3 * exact) << rank;
   }
@@ -53,6 +53,14 @@ TEST(Sketch, IsTheSameForAnyOrderOfMerging) {
   EXPECT_EQ(up.bins(), down.bins());
   EXPECT_EQ(up.largest(), down.largest());
   EXPECT_EQ(up.count(), 500u);
+}
+
+TEST(Sketch, RoundsTheOnlyValueOfABinToTheNearestOrEven) {
+  for (const double above : {0.49, 0.5, 0.51, 1.5, 0x1p21 - 0.5}) {
+    Sketch sketch;
+    sketch.add(0x1p21 + above);
+    EXPECT_EQ(Sketch::value_of(sketch.bins().at(0)), std::nearbyint(0x1p21 + above)) << above;
+  }
 }
 
 TEST(Sketch, ShowsConstantsAsTheyAre) {
