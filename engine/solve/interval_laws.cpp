@@ -19,21 +19,23 @@ double fastest(const MarkovChain& chain) {
   return exits.empty() ? 0.0 : *std::max_element(exits.begin(), exits.end());
 }
 
-/// Probabilities by count and state: count c of state i stands at c * states + i.
+/// Probabilities by count and state: count c of state i stands at i * counts + c, so that a
+/// transition reads and writes one stretch of memory.
 class Counted {
  public:
   Counted(const MarkovChain& chain, std::size_t counts, double rate)
       : in_(chain.out.transposed()),
         exits_(chain.exits()),
         states_(chain.size()),
+        counts_(counts),
         rate_(rate),
         p_(counts * states_, 0.0),
         next_(p_.size()) {}
 
-  double& at(std::size_t count, StateId state) { return p_[count * states_ + state]; }
+  double& at(std::size_t count, StateId state) { return p_[state * counts_ + count]; }
   double of_count(std::size_t count) const {
     double sum = 0.0;
-    for (std::size_t i = 0; i < states_; ++i) sum += p_[count * states_ + i];
+    for (std::size_t i = 0; i < states_; ++i) sum += p_[i * counts_ + count];
     return sum;
   }
 
@@ -41,14 +43,14 @@ class Counted {
   /// count grows from state i to j, 0 or 1. What would grow beyond all counts is dropped.
   template <class Step>
   void jump(std::size_t used, const Step& step) {
-    std::fill(next_.begin(), next_.begin() + static_cast<std::ptrdiff_t>(used * states_), 0.0);
     for (StateId j = 0; j < states_; ++j) {
+      std::fill_n(&next_[j * counts_], used, 0.0);
       const Rates::Row row = in_[j];
       const auto take = [&](StateId i, double share) {
         if (share == 0) return;
         const std::size_t by = step(i, j);
         for (std::size_t c = by; c < used; ++c) {
-          next_[c * states_ + j] += p_[(c - by) * states_ + i] * share;
+          next_[j * counts_ + c] += p_[i * counts_ + c - by] * share;
         }
       };
       take(j, 1.0 - exits_[j] / rate_);
@@ -61,6 +63,7 @@ class Counted {
   Rates in_;
   Vector exits_;
   std::size_t states_;
+  std::size_t counts_;
   double rate_;
   Vector p_;
   Vector next_;

@@ -44,8 +44,11 @@ std::optional<Transient> uniformise(const MarkovChain& chain, double t_s, double
   constexpr std::size_t kLook = 32;   // jumps between two looks
   constexpr double kMostMean = 1e11;  // jumps: the weights of more take over 100 MB
   if (rate * t_s > std::max(kMostMean, most_jumps)) return std::nullopt;
-  const Rates in = chain.out.transposed();
+  Rates in = chain.out.transposed();  // as probabilities of a jump
+  for (double& each : in.rate) each /= rate;
   const Vector exits = chain.exits();
+  Vector stays = exits;
+  for (double& each : stays) each = 1.0 - each / rate;
   const Poisson poisson(rate * t_s);
   const std::size_t n = chain.size();
   const bool sinks = std::any_of(exits.begin(), exits.end(), [](double exit) { return exit == 0; });
@@ -74,10 +77,8 @@ std::optional<Transient> uniformise(const MarkovChain& chain, double t_s, double
     Factor factor;
     for (std::size_t j = 0; j < n; ++j) {
       const Rates::Row row = in[j];
-      double sum = p[j] * (1.0 - exits[j] / rate);
-      for (std::size_t e = 0; e < row.size(); ++e) {
-        sum += p[row.other[e]] * (row.rate[e] / rate);
-      }
+      double sum = p[j] * stays[j];
+      for (std::size_t e = 0; e < row.size(); ++e) sum += p[row.other[e]] * row.rate[e];
       next[j] = sum;
     }
     const bool looks = k % kLook == kLook - 1;
@@ -115,9 +116,7 @@ std::optional<Transient> uniformise(const MarkovChain& chain, double t_s, double
         }
         double inflow = 0.0;  // of a jump
         const Rates::Row row = in[j];
-        for (std::size_t e = 0; e < row.size(); ++e) {
-          inflow += p[row.other[e]] * (row.rate[e] / rate);
-        }
+        for (std::size_t e = 0; e < row.size(); ++e) inflow += p[row.other[e]] * row.rate[e];
         result.probability[j] += all * p[j] + gain * inflow;
         result.time_s[j] += all_s * p[j] + gain_s * inflow;
       }
