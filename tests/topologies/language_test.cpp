@@ -1,4 +1,5 @@
 // The language: quantities, laws, what a topology means, and that it can be written back.
+#include <fnmatch.h>
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -7,10 +8,12 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/effort.hpp"
 #include "tests/files.hpp"
 #include "tests/pages.hpp"
 #include "tests/places.hpp"
 #include "topologies/compiling/compile.hpp"
+#include "topologies/document/names.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/language/law_text.hpp"
 #include "topologies/language/quantity.hpp"
@@ -193,6 +196,34 @@ TEST(Members, KeepTheOrderOfTheListAndMatchPatterns) {
   EXPECT_EQ(members, (std::vector<std::size_t>{4, 1, 2, 3}));
 }
 
+TEST(Pattern, MatchesAsInAShell) {
+  // All words of up to five signs, beside fnmatch of POSIX.
+  std::vector<std::string> words{""};
+  for (std::size_t i = 0; words[i].size() < 5; ++i) {
+    for (const char sign : {'a', 'b', '*'}) words.push_back(words[i] + sign);
+  }
+  for (const std::string& pattern : words) {
+    for (const std::string& name : words) {
+      ASSERT_EQ(matches(pattern, name), fnmatch(pattern.c_str(), name.c_str(), 0) == 0)
+          << pattern << " " << name;
+    }
+  }
+  EXPECT_FALSE(matches("a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*b", std::string(80, 'a')));
+}
+
+TEST(UnknownName, IsToldOnceForARangeAndWithAHintForTheFirstFifty) {
+  std::string text =
+      "nines: 1\ncomponents: {u: {kind: client}, 'a-b-c-d-[1..999]': {kind: node}}\n"
+      "groups: {g: {policy: active_active, members: '*-*-*-*-*'}}\n"
+      "services: {s: {from: u, through: g}}\nlinks:\n  l-[1..999]: {between: [u, a-b-c-e-*]}\n";
+  for (int i = 0; i < 60; ++i) text += "  m-" + std::to_string(i) + ": {between: [u, x]}\n";
+  const std::vector<Diagnostic> all = load_topology("test.yaml", text, "").diagnostics;
+  ASSERT_EQ(all.size(), 61U);
+  EXPECT_EQ(all[0].hint, "did you mean 'a-b-c-d-*'?");
+  EXPECT_NE(all[49].hint, "");
+  EXPECT_EQ(all[50].hint, "");
+}
+
 TEST(RatesOfFailure, GiveTheMeanThatTheirDefinitionsDo) {
   const auto system = compile(good(kPair));
   const Model& m = *system->model;
@@ -274,12 +305,13 @@ TEST(WriteBack, LoadsToTheSameTopology) {
 
 /// What is written out is larger than what it was read from.
 TEST(WriteBack, CanBeReadHoweverLarge) {
-  const Topology first = good(
-      "nines: 1\ncomponents:\n  users: {kind: client}\n"
-      "  n-[1..30000]: {kind: node, failures: {f: {mttf: 60d, mttr: 1h, counts_as: " +
-      std::string(300, 'x') +
-      "}}}\ngroups: {g: {policy: active_active, members: n-*}}\n"
-      "services: {s: {from: users, through: g}}\n");
+  const std::size_t nodes = test::effort(2'000U, 30'000U);
+  const Topology first =
+      good("nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1.." + std::to_string(nodes) +
+           "]: {kind: node, failures: {f: {mttf: 60d, mttr: 1h, counts_as: " +
+           std::string(10'000'000 / nodes, 'x') +
+           "}}}\ngroups: {g: {policy: active_active, members: n-*}}\n"
+           "services: {s: {from: users, through: g}}\n");
   const std::string written = write_yaml(first);
   EXPECT_GT(written.size(), 10'000'000U);
   EXPECT_EQ(good(written).input_hash, first.input_hash);

@@ -50,14 +50,19 @@ std::vector<std::string> expanded(const std::string& text, std::string& problem)
 }
 
 bool matches(std::string_view pattern, std::string_view name) {
-  const std::size_t star = pattern.find('*');
+  std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return pattern == name;
   if (!name.starts_with(pattern.substr(0, star))) return false;
-  const std::string_view rest = pattern.substr(star + 1);
-  for (std::size_t skip = star; skip <= name.size(); ++skip) {
-    if (matches(rest, name.substr(skip))) return true;
+  name.remove_prefix(star);
+  pattern.remove_prefix(star + 1);
+  // What stands between two stars is taken where it first occurs: that leaves most for the rest.
+  while ((star = pattern.find('*')) != std::string_view::npos) {
+    const std::size_t at = name.find(pattern.substr(0, star));
+    if (at == std::string_view::npos) return false;
+    name.remove_prefix(at + star);
+    pattern.remove_prefix(star + 1);
   }
-  return false;
+  return name.ends_with(pattern);
 }
 
 }  // namespace nines

@@ -3,6 +3,7 @@
 // loader_planned.cpp and loader_work.cpp what happens on purpose.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -84,7 +85,8 @@ class Loader {
   std::vector<std::string> names_of(Part part) const;
 
   /// A name that means nothing. One that stands in a section that is wrong has its message there.
-  void no_such(const NamedAt& name, const std::string& noun, const std::vector<std::string>& names);
+  void no_such(const NamedAt& name, const std::string& noun,
+               const std::function<std::vector<std::string>()>& names);
 
   /// `own`: the domain that lies in it, and cannot be it.
   std::optional<std::size_t> domain_called(const NamedAt& name, const std::string& own = {});
@@ -162,6 +164,8 @@ class Loader {
   std::map<std::string, std::size_t> component_of_;
   std::map<std::size_t, std::vector<std::size_t>> members_of_;  ///< by domain
   std::map<std::string, std::size_t> group_of_;
+  /// Where a name was not found, with the message: all components of a range have the same.
+  std::set<std::pair<std::uint32_t, std::string>> unknown_;
 };
 
 }  // namespace nines

@@ -11,17 +11,22 @@ namespace nines {
 
 namespace {
 
+/// A hint looks at every name: so many unknown names have one.
+constexpr std::size_t kMostHints = 50;
+
 /// "web-*" of web-1 and web-2: patterns that stand for several of the names, and single names.
 std::vector<std::string> patterns_of(const std::vector<std::string>& names) {
+  const std::multiset<std::string> sorted(names.begin(), names.end());
+  std::set<std::string> stems;
   std::vector<std::string> patterns;
   std::vector<std::string> single;
   for (const std::string& name : names) {
-    const std::string pattern = name.substr(0, name.find_last_not_of("0123456789") + 1) + "*";
-    const auto same = [&](const std::string& each) { return matches(pattern, each); };
-    if (std::ranges::count_if(names, same) < 2) {
+    const std::string stem = name.substr(0, name.find_last_not_of("0123456789") + 1);
+    const auto second = std::next(sorted.lower_bound(stem));
+    if (second == sorted.end() || !second->starts_with(stem)) {
       single.push_back(name);
-    } else {
-      add_once(patterns, pattern);
+    } else if (stems.insert(stem).second) {
+      patterns.push_back(stem + "*");
     }
   }
   patterns.insert(patterns.end(), single.begin(), single.end());
@@ -55,24 +60,29 @@ std::vector<std::string> Loader::names_of(Part part) const {
 }
 
 void Loader::no_such(const NamedAt& name, const std::string& noun,
-                     const std::vector<std::string>& names) {
+                     const std::function<std::vector<std::string>()>& names) {
   if (resolved_.lacks_components) return;
   const bool pattern = name.name.find('*') != std::string::npos;
-  const std::vector<std::string> alike = pattern ? patterns_of(names) : names;
-  diagnostics_.add(name.place,
-                   pattern ? fmt::format("no {} matches '{}'", noun, name.name)
-                           : fmt::format("no {} is called '{}'", noun, name.name),
-                   component_of_.count("domain:" + name.name) != 0
-                       ? fmt::format("write domain:{}; it stands for all in that domain", name.name)
-                       : suggest(name.name, alike));
+  const std::string message = pattern ? fmt::format("no {} matches '{}'", noun, name.name)
+                                      : fmt::format("no {} is called '{}'", noun, name.name);
+  if (!unknown_.emplace(name.place.begin, message).second) return;
+  std::string hint;
+  if (component_of_.contains("domain:" + name.name)) {
+    hint = fmt::format("write domain:{}; it stands for all in that domain", name.name);
+  } else if (unknown_.size() <= kMostHints) {
+    hint = suggest(name.name, pattern ? patterns_of(names()) : names());
+  }
+  diagnostics_.add(name.place, message, hint);
 }
 
 std::optional<std::size_t> Loader::domain_called(const NamedAt& name, const std::string& own) {
   const auto it = component_of_.find("domain:" + name.name);
   if (it != component_of_.end()) return it->second;
-  std::vector<std::string> names = names_of(Part::domain);
-  std::erase(names, own);
-  no_such(name, "domain", names);
+  no_such(name, "domain", [&] {
+    std::vector<std::string> names = names_of(Part::domain);
+    std::erase(names, own);
+    return names;
+  });
   return std::nullopt;
 }
 
@@ -96,7 +106,6 @@ void Loader::place_components() {
 void Loader::place(TopologyComponent& component, const NamedAt& name) {
   const auto it = component_of_.find("domain:" + name.name);
   if (it == component_of_.end()) {
-    if (component.number_in_range > 0) return;
     domain_called(name, component.is(Part::domain) ? component.name.substr(7) : "");
     return;
   }
@@ -121,7 +130,7 @@ std::vector<std::size_t> Loader::components_called(const NamedAt& name, const st
   if (name.name.find('*') == std::string::npos) {
     const auto it = component_of_.find(name.name);
     if (it != component_of_.end()) found.push_back(it->second);
-  } else if (std::ranges::count(name.name, '*') <= 4) {
+  } else {
     // Those that begin as the pattern does stand together.
     const std::string begin = name.name.substr(0, name.name.find('*'));
     for (auto at = component_of_.lower_bound(begin);
@@ -131,9 +140,11 @@ std::vector<std::size_t> Loader::components_called(const NamedAt& name, const st
     std::ranges::sort(found);
   }
   if (!found.empty()) return found;
-  std::vector<std::string> names = beside.empty() ? member_names() : component_names();
-  std::erase(names, beside);
-  no_such(name, "component", names);
+  no_such(name, "component", [&] {
+    std::vector<std::string> names = beside.empty() ? member_names() : component_names();
+    std::erase(names, beside);
+    return names;
+  });
   return found;
 }
 
@@ -141,8 +152,9 @@ std::vector<std::size_t> Loader::components_called(const NamedAt& name, const st
 std::string Loader::hint_of_ends(const std::vector<NamedAt>& ends) const {
   std::vector<std::string> names;
   for (const NamedAt& end : ends) names.push_back(end.name);
-  for (const std::string& other : component_names()) {
-    if (names.size() < 2 && other != names.front()) names.push_back(other);
+  for (const TopologyComponent& other : topology_.components) {
+    if (names.size() >= 2) break;
+    if (other.in_graph() && (names.empty() || other.name != names[0])) names.push_back(other.name);
   }
   return names.size() < 2 ? "" : fmt::format("write between: [{}, {}]", names[0], names[1]);
 }
@@ -258,10 +270,12 @@ std::optional<Ref> Loader::needed(const NamedAt& name, bool tell) {
   }
   if (meanings.empty()) {
     if (is_group(name.name)) return std::nullopt;  // there, but wrong: it has its own message
-    std::vector<std::string> names = resolved_.group_names;
-    append(names, names_of(Part::domain));
-    append(names, member_names());
-    no_such(name, "component, domain or group", names);
+    no_such(name, "component, domain or group", [&] {
+      std::vector<std::string> names = resolved_.group_names;
+      append(names, names_of(Part::domain));
+      append(names, member_names());
+      return names;
+    });
     return std::nullopt;
   }
   if (!meanings[0].group && topology_.components[meanings[0].index].is(Part::client)) {
@@ -350,11 +364,13 @@ void Loader::find_needs() {
     const NamedAt& name = group.settings.name("witness");
     const auto witness = component_of_.find(name.name);
     if (witness == component_of_.end()) {
-      std::vector<std::string> names = member_names();
-      for (const NamedAt& member : group.settings.names("members")) {
-        std::erase_if(names, [&](const auto& each) { return matches(member.name, each); });
-      }
-      no_such(name, "component", names);
+      no_such(name, "component", [&] {
+        std::vector<std::string> names = member_names();
+        for (const NamedAt& member : group.settings.names("members")) {
+          std::erase_if(names, [&](const auto& each) { return matches(member.name, each); });
+        }
+        return names;
+      });
     } else {
       group.witness = witness->second;
     }
@@ -366,8 +382,6 @@ void Loader::find_hosts(TopologyComponent& component) {
   const Settings& s = component.settings->record("runs_on");
   const bool tell = component.number_in_range == 0;
   for (const NamedAt& name : s.names("hosts")) {
-    const bool is_set = name.name.find_first_of("*:") != std::string::npos;
-    if (!tell && !is_set && !component_of_.contains(name.name)) continue;
     for (const std::size_t c : components_called(name)) add_once(component.hosts, c);
   }
   if (!s.has("scheduler")) return;
@@ -516,7 +530,7 @@ void Loader::find_streams() {
       const NamedAt& name = stream.settings->name(key);
       const auto it = component_of_.find(name.name);
       if (it != component_of_.end()) return it->second;
-      no_such(name, "component", component_names());
+      no_such(name, "component", [&] { return component_names(); });
       return std::nullopt;
     };
     stream.feeds = find("to");
