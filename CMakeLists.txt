@@ -49,6 +49,8 @@ target_compile_options(nines_flags INTERFACE
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
   # The compiler collects its garbage less often: 5 % less time for 250 MB more.
   $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>
+  # Where files are compiled together, clang takes a local name for the shadow of another file's.
+  $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${CMAKE_UNITY_BUILD}>>:-Wno-shadow>
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # false alarms of g++ 12: GCC bug 105651
 target_include_directories(nines_flags INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Checks the format of the whole tree, and the code that was changed last: ./scripts/lint.sh [FILE…]
 # Without files: those of the working tree that differ from the last commit, then commit by commit
-# backwards, the last 24, for five minutes at most. What was found clean before, in any clone, is not
-# looked at again.
+# backwards, the last 16 (64 with NINES_LONG=1), for five minutes at most. What was found clean before,
+# in any clone, is not looked at again.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need run gui test
 git ls-files '*.cpp' '*.hpp' | xargs clang-format --dry-run --Werror || {
@@ -25,7 +25,7 @@ files=("$@")
 if [ $# -eq 0 ]; then
   mapfile -t files < <(changed | awk '!seen[$0]++' | while read -r file; do
     if [ -f "$file" ]; then echo "$file"; fi
-  done | head -n 24)
+  done | head -n "$([ -n "${NINES_LONG:-}" ] && echo 64 || echo 16)")
 fi
 export deadline=$(($(date +%s) + ${LINT_SECONDS:-300})) log
 export clean=${XDG_CACHE_HOME:-$HOME/.cache}/nines/lint

@@ -65,14 +65,6 @@ one() {
   rm -f "$log"
 }
 
-# Shortcuts need a window manager.
-front_end_under_x() {
-  xvfb-run -a -s '-screen 0 1600x1000x24' bash -c '
-    openbox >/dev/null 2>&1 & sleep 1
-    QT_QPA_PLATFORM=xcb build/release/tests/gui_tests \
-      --gtest_filter="Draw.*:Play.*:Robust.ChangesItsLook" --gtest_brief=1'
-}
-
 fuzz() {
   local corpus status=0
   corpus=$(mktemp -d)
@@ -86,27 +78,28 @@ fuzz() {
 timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
 timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
   reference_tests solver_tests models_tests studies_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
-  drawing_tests tidy_tests playback_tests study_tests cli_tests nines_bench nines_gui_bench
+  drawing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
 timed "statistics, studies, commands, front end, installation" suite build/release \
   -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'
-timed "the front end under an X server" one front_end_under_x
 if [ "$long" = yes ]; then timed "coverage of the intervals" suite build/release -L long; fi
 # With sanitizers: the engine, which handles memory itself, and the reader, which meets any file.
 watched=debug programs="engine_tests blocks_tests topologies_tests" labels='engine|topologies'
 if [ "$long" = yes ]; then
   watched=undefined labels+='|studies|cli|gui'
-  programs+=" nines nines-gui drawing_tests playback_tests study_tests cli_tests gui_tests lesson_tests"
+  programs+=" nines nines-gui drawing_tests study_tests cli_tests gui_tests lesson_tests"
 fi
+# That of threads is mostly one file: by itself it would leave a core idle.
+build tsan "blocks_tests $([ "$long" = no ] || echo study_tests)" --preset tsan &
+of_threads=$!
 timed "build: sanitizers" build $watched "$programs" --preset $watched
+wait $of_threads
 timed "engine and language with sanitizers" suite build/$watched -L "$labels" -LE clock
 if [ "$long" = yes ]; then
   timed "lessons with sanitizers" one build/undefined/tests/lesson_tests --gtest_brief=1
   timed "build: fuzzer" build fuzz reader_fuzz --preset fuzz
   timed "fuzzing the reader for ten minutes" one fuzz
 fi
-timed "build: thread sanitizer" build tsan "blocks_tests $([ "$long" = no ] || echo study_tests)" \
-  --preset tsan
 timed "thread sanitizer" suite build/tsan -R 'Blocks|IsStoppedAndGoesOn|Plan.DoesNot'
 
 echo "$table"

@@ -12,6 +12,8 @@ set_source_files_properties(places.cpp PROPERTIES COMPILE_DEFINITIONS
 add_library(nines_reference STATIC engine/reference_simulator.cpp)
 target_link_libraries(nines_reference PUBLIC nines_engine)
 
+# COST: long ones begin first, so that no core waits for them at the end, and those that wait for
+# servers run beside the longest.
 # AT_ONCE: all tests in one process, where each takes no longer than to start one.
 function(nines_test name)
   cmake_parse_arguments(ARG "AT_ONCE" "LABEL" "SOURCES;LIBRARIES" ${ARGN})
@@ -20,7 +22,7 @@ function(nines_test name)
     GTest::gtest_main)
   if(ARG_AT_ONCE)
     add_test(NAME ${name} COMMAND ${name} --gtest_brief=1)
-    set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 900)
+    set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 900 COST 50)
   else()
     gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 900)
   endif()
@@ -39,11 +41,11 @@ nines_test(reference_tests LABEL reference SOURCES reference/cases_test.cpp refe
 add_test(NAME figures COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/figures.py $<TARGET_FILE:nines>)
 add_test(NAME said COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/said.py $<TARGET_FILE:nines>)
 add_test(NAME alike COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/alike.py $<TARGET_FILE:nines>)
-set_tests_properties(figures said alike PROPERTIES LABELS reference TIMEOUT 600)
-set_tests_properties(figures alike PROPERTIES COST 90 PROCESSORS 2)
+set_tests_properties(figures said alike PROPERTIES LABELS reference TIMEOUT 600 COST 90)
+set_tests_properties(figures alike PROPERTIES PROCESSORS 2)
 if(NINES_GUI)  # some of its scripts drive the window
   add_test(NAME varied COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/varied.py $<TARGET_FILE:nines>)
-  set_tests_properties(varied PROPERTIES LABELS reference TIMEOUT 900 COST 90 PROCESSORS 2)
+  set_tests_properties(varied PROPERTIES LABELS reference TIMEOUT 900 COST 300 PROCESSORS 2)
 endif()
 # Chooses those topologies.
 add_executable(nines_choose figures/choose.cpp)
@@ -105,14 +107,13 @@ nines_test(topologies_tests AT_ONCE LABEL topologies
     topologies/text_test.cpp topologies/warnings_test.cpp topologies/what_if_test.cpp typing.cpp
   LIBRARIES nines_topologies)
 nines_test(tidy_tests LABEL tidy SOURCES tidy/floors_test.cpp)
-nines_test(playback_tests LABEL studies
-  SOURCES studies/playback_test.cpp LIBRARIES nines_studies)
 nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studies/compare_test.cpp studies/copies_designs_test.cpp studies/copies_mechanisms_test.cpp studies/copies_test.cpp studies/campaign_test.cpp studies/fit_table_test.cpp studies/fit_test.cpp studies/hardy_test.cpp
     studies/seldom_test.cpp studies/stopping_test.cpp
     studies/decision_test.cpp studies/money_test.cpp
   LIBRARIES nines_cli nines_library nines_reference)
 nines_test(study_tests LABEL studies
-  SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp studies/store_test.cpp typing.cpp
+  SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp
+    studies/playback_test.cpp studies/store_test.cpp typing.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 nines_test(purchase_tests LABEL reference
   SOURCES studies/purchase_test.cpp studies/plan_command_test.cpp LIBRARIES nines_cli)
@@ -124,15 +125,14 @@ add_dependencies(purchase_tests nines)
 nines_test(survival_tests LABEL survival
   SOURCES studies/survival_test.cpp LIBRARIES nines_studies SQLite::SQLite3)
 add_dependencies(survival_tests nines)
-# COST: long ones begin first, so that no core waits for them at the end.
 # A Slurm of one machine, where its daemons are installed and may run.
 add_test(NAME slurm COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/slurm/slurm_test.sh $<TARGET_FILE:nines>
   ${PROJECT_SOURCE_DIR}/docs/guides/slurm ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/kill.yaml)
-set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 TIMEOUT 300 COST 100)
+set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 TIMEOUT 300 COST 200)
 # A HAProxy of its own, beside what `nines import` makes of the same files.
 add_test(NAME haproxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/reference/haproxy_test.py
   $<TARGET_FILE:nines>)
-set_tests_properties(haproxy PROPERTIES LABELS reference TIMEOUT 300 COST 100)
+set_tests_properties(haproxy PROPERTIES LABELS reference TIMEOUT 300 COST 200)
 # What the scripts do on a machine that installs updates.
 add_test(NAME packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/packages_test.sh
   ${PROJECT_SOURCE_DIR})
@@ -145,7 +145,7 @@ set_tests_properties(install PROPERTIES LABELS install TIMEOUT 900 COST 100)
 if(TARGET nines_python)
   add_test(NAME notebooks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/manual/notebooks_test.py
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-  set_tests_properties(notebooks PROPERTIES LABELS install TIMEOUT 600)
+  set_tests_properties(notebooks PROPERTIES LABELS install TIMEOUT 600 COST 50)
 endif()
 
 # Every command that the manual shows.
@@ -177,12 +177,15 @@ if(NINES_GUI)
   foreach(name Draw Running Play Teaching Robust Words Charts Program Korean Classroom Shown EventLoop
       Look Meeting Planning)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
-    set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900
+    set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   endforeach()
+  add_test(NAME gui.UnderX COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/gui/under_x.sh $<TARGET_FILE:gui_tests>
+    --gtest_filter=Draw.*:Play.*:Robust.ChangesItsLook --gtest_brief=1)
+  set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" TIMEOUT 900 COST 200)
   # These play in true time or simulate much, so not with sanitizers; the last measures time.
   set_tests_properties(gui.Running gui.Look gui.Meeting gui.Planning gui.Teaching PROPERTIES LABELS "gui;clock" COST 100)
-  set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE)
+  set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE COST 400)
 
   nines_test(report_tests LABEL reports SOURCES gui/report_test.cpp)
   add_dependencies(report_tests nines nines-figures)

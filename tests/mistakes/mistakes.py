@@ -44,7 +44,7 @@ SUITES = {
     "models_tests": "-Generated*:Textbook*:*SimulationAndChainAgree*:HealthCheckLaw*", "exact_tests": "-Diagram*",
     "topologies_tests": "*", "study_tests": "-Docs*",
     "studies_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
-    "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "playback_tests": "*", "drawing_tests": "*",
+    "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "drawing_tests": "*",
     "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95
