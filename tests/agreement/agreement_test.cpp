@@ -130,7 +130,7 @@ void hold_from_the_start(Score& score, const System& system, const Exact& exact,
 /// Small topologies of every policy, with any mechanism that the chain knows, from their start on:
 /// some come near their long run only after years.
 TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
-  const int kTopologies = effort(20, 500);
+  const int kTopologies = effort(12, 500);
   constexpr double kHorizon_s = 200 * kHour_s;
   Score score;
   int solved = 0;
@@ -169,7 +169,7 @@ TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
 }
 
 TEST(Agreement, OfSimulationAndChainOnGeneratedTopologies) {
-  const int kTopologies = effort(20, 500);
+  const int kTopologies = effort(12, 500);
   Score score;
   int solved = 0;
   int too_large = 0;
@@ -516,9 +516,10 @@ TEST(Lumping, AnswersMoreOfManyAlikeThatAreIndependent) {
 }
 
 TEST(Lumping, ChangesNothingInGeneratedTopologies) {
+  const int topologies = effort(6, 12);
   int lumped = 0;
   std::uint64_t seed = 1;
-  for (; lumped < 12 && seed < 2'000; ++seed) {
+  for (; lumped < topologies && seed < 2'000; ++seed) {
     const std::string text = FailoverTopology(seed, 3, 2).text(true);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
     const Topology topology = topology_of(text);
@@ -531,7 +532,7 @@ TEST(Lumping, ChangesNothingInGeneratedTopologies) {
     }
   }
   fmt::print("{} topologies of seeds 1 to {} lumped\n", lumped, seed - 1);
-  EXPECT_EQ(lumped, 12);
+  EXPECT_EQ(lumped, topologies);
 }
 
 TEST(Lumping, LeavesApartWhatGoesByOrder) {

@@ -14,6 +14,7 @@
 #include "engine/chance/lanes_kernels.hpp"
 #include "engine/chance/random.hpp"
 #include "engine/chance/within.hpp"
+#include "tests/effort.hpp"
 
 namespace nines::chance_test {
 namespace {
@@ -148,7 +149,7 @@ TEST_P(Laws, HaveTheMeanAndTailIntegralOfTheirSurvival) {
 
 TEST_P(Laws, DrawWithTheirMeanAndSpread) {
   double sum = 0.0, squares = 0.0;
-  const int n = 400'000;
+  const int n = test::effort(100'000, 400'000);
   for (int i = 0; i < n; ++i) {
     const double x = law().draw(draw_units(5, {1, 0, static_cast<std::uint32_t>(i)}).first);
     sum += x;
@@ -183,8 +184,8 @@ double distance(std::vector<double> draws, auto cdf) {
   return worst;
 }
 
-constexpr int kDraws = 20'000;
-constexpr double kKolmogorovAtOneInAMillion = 2.7 / 141.42;  // sqrt(-ln(5e-7) / 2) / sqrt(20000)
+const int kDraws = test::effort(5'000, 20'000);
+const double kKolmogorovAtOneInAMillion = std::sqrt(-std::log(5e-7) / 2 / kDraws);
 
 TEST_P(Laws, HaveTheResidualOfAConditionedLife) {
   for (const double p : {0.05, 0.5, 0.95}) {

@@ -4,7 +4,8 @@
     tests/figures/alike.py PROGRAM [PART OF A NAME…]
 
 The topologies of the recorded figures get a network in which nothing fails, a crew of which there are
-enough, and a load that nobody feels. Exits with 1 if a figure of what was there before differs.
+enough, and a load that nobody feels. Exits with 1 if a figure of what was there before differs. Without a
+name it takes every other topology, and all with NINES_LONG=1.
 """
 import concurrent.futures
 import os
@@ -95,7 +96,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         files = {name: path for name, path in topologies(pathlib.Path(folder)).items()
                  if all(part in name for part in sys.argv[2:])}
-        answers = list(pool.map(lambda one: differences(sys.argv[1], *one), files.items()))
+        chosen = list(files.items())[::1 if sys.argv[2:] or "NINES_LONG" in os.environ else 2]
+        answers = list(pool.map(lambda one: differences(sys.argv[1], *one), chosen))
     found = [line for _, lines in answers for line in lines]
     compared = sum(compared for compared, _ in answers)
     print("\n".join([*found, f"{compared} compared, {len(found)} differ"]))

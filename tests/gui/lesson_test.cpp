@@ -3,6 +3,7 @@
 #include <QPlainTextEdit>
 
 #include "gui/look/words.hpp"
+#include "tests/effort.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"
 
@@ -55,6 +56,8 @@ TEST_F(Teaching, LessonsRunFromTheFirstToTheLastStep) {
   LessonPanel& panel = w.lesson();
   const std::vector<QString> paths = lesson_paths();
   for (std::size_t l = 0; l < right.size(); ++l) {
+    const bool takes_long = l == 7 || l == 9;  // the canary and the night: as all others together
+    if (nines::test::effort(takes_long, false)) continue;
     w.begin_lesson(paths[l]);
     ASSERT_TRUE(panel.active()) << paths[l].toStdString();
     EXPECT_TRUE(w.presenting());

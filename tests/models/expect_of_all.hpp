@@ -16,7 +16,7 @@ inline constexpr double kDay_s = 24 * kHour_s;
 /// Looks at topologies of each policy in turn. `problem`: what is wrong with one; empty: nothing.
 /// Of those that are wrong the smallest is told.
 inline void expect_of_all(const std::function<std::string(const Topology&)>& problem,
-                          std::uint64_t topologies = effort(250U, 5000U)) {
+                          std::uint64_t topologies = effort(150U, 5000U)) {
   const auto told = [&](const Topology& topology) {
     try {
       return problem(topology);

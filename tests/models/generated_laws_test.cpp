@@ -227,7 +227,7 @@ TEST(GeneratedTopologies, HaveEqualFiguresOfEqualServices) {
     }
     return said["s"] == said["twin"] ? "" : said["s"] + "\nand\n" + said["twin"] + text;
   });
-  EXPECT_GT(compared, 200);
+  EXPECT_GT(compared, effort(120, 200));
 }
 
 }  // namespace

@@ -17,7 +17,8 @@ std::string one(const std::string& wear, const std::string& more = "") {
          "}}\nservices: {s: {from: users, through: g}}\n";
 }
 
-Answer ask_long(const std::string& text, std::uint64_t runs = 640, double years = 3'000) {
+Answer ask_long(const std::string& text, std::uint64_t runs = effort(192U, 640U),
+                double years = 3'000) {
   return ask(text, runs_of(years * kYear_s, runs));
 }
 

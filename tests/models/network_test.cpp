@@ -34,7 +34,7 @@ std::string text_of(const std::string& file) {
 TEST_P(DrawnGraph, HasItsExactAvailability) {
   const auto system = compile(topology_of(text_of(GetParam().file)));
   EXPECT_NEAR(enumerated_availability(*system), GetParam().availability, 1e-12);
-  const Answer answer = ask(text_of(GetParam().file), steady_runs(1500));
+  const Answer answer = ask(text_of(GetParam().file), steady_runs(effort(400U, 1500U)));
   expect_agrees(answer.service().availability, GetParam().availability, GetParam().file, true);
 }
 
@@ -95,7 +95,7 @@ const char* const kTwoSites =
 TEST(Roles, FollowAtOnceToWhoCanServe) {
   // With perfect detection a hot pair serves whenever either of it could, cut off or not: as often
   // as the two databases side by side in the graph `two-sites`.
-  const Answer a = ask(kTwoSites, steady_runs(2000));
+  const Answer a = ask(kTwoSites, steady_runs(effort(500U, 2000U)));
   expect_agrees(a.service().availability, 0.9383688, "hot pair over two sites", true);
 }
 

@@ -16,6 +16,7 @@ inline Campaign runs_of(double horizon_s, std::uint64_t runs) {
 inline Campaign steady_runs(std::uint64_t runs) {
   Campaign campaign = runs_of(kYear_s, runs);
   campaign.steady_state = true;
+  campaign.pilot_events = effort(2e5, 5e6);
   return campaign;
 }
 

@@ -90,6 +90,9 @@ class CaseTable {
 /// bound of five of them is as sure, and sees errors twice as large.
 inline std::uint64_t sample(std::uint64_t runs) { return effort((runs + 3) / 4, runs); }
 
+/// For a case whose standard errors would still be under 1 %: everyday runs take a sixteenth.
+inline std::uint64_t ample(std::uint64_t runs) { return sample(runs); }
+
 inline Campaign years(double count, std::uint64_t runs) {
   Campaign e;
   e.horizon_s = count * kYear_s;

@@ -23,6 +23,7 @@ TEST(ReferenceCase, A01_SingleRepairableNode) {
   c.agrees_as_probability(at_10h.service().availability, "mean_interval_availability[0,24h]");
   const Answer year = ask(text, years(1, 20'000));
   c.agrees_as_probability(year.service().availability, "mean_interval_availability[0,8760h]");
+  if (effort(true, false)) return;  // one year in 6,400 has no outage
   const Answer none = ask(text, first_outage_within(kYear_s, 20'000'000));
   c.agrees_as_probability(none.service().no_outage, "P(no outage in [0,8760h])");
 }
@@ -179,7 +180,9 @@ TEST(ReferenceCase, B10_OneCrewByOrderOfArrivalOrPriority) {
   const Case c("B10");
   const auto unavailability = [](const std::string& crew, const std::string& a_priority,
                                  const std::string& b_priority) {
-    return ask(b10(crew, a_priority, b_priority), steady(10, 20'000)).service().unavailability;
+    return ask(b10(crew, a_priority, b_priority), steady(10, ample(20'000)))
+        .service()
+        .unavailability;
   };
   c.agrees(unavailability("discipline: fcfs", "", ""), "U_FCFS");
   c.agrees(unavailability("discipline: preemptive", ", priority: 1", ", priority: 2"),
@@ -210,7 +213,7 @@ TEST(ReferenceCase, C03_LadderNetwork) {
 
 TEST(ReferenceCase, C04_Dodecahedron) {
   // Links that fail less often, down to 2e-12, are for structure.
-  const Answer a = ask(c04("mttf: 9h, mttr: 1h"), steady(1, 1'500));
+  const Answer a = ask(c04("mttf: 9h, mttr: 1h"), steady(1, ample(1'500)));
   Case("C04").agrees(a.service().unavailability, "two_terminal_unreliability(q=0.1)");
 }
 
@@ -286,12 +289,12 @@ TEST(ReferenceCase, E02_DailyProfile) {
       "services:\n  s: {from: users, through: web, workload: {reads: 1000/s},\n"
       "      profile: {night: {hours: 20:00-08:00, load: 40 %}}";
   // The steady state of the failures, whole days of the profile.
-  const Answer a = ask(kFiveServers + service + "}\n", steady(10, 8'000));
+  const Answer a = ask(kFiveServers + service + "}\n", steady(10, ample(8'000)));
   expect_agrees(lost_per_year(a, 700.0 * kYear_s), c.exact("lost_requests_per_year"),
                 "lost requests");
   c.agrees_as_probability(*a.service().request_availability, "served_requests/offered_requests");
   const Answer strict =
-      ask(kFiveServers + service + ", serves_at_least: 100 %}\n", steady(10, 8'000));
+      ask(kFiveServers + service + ", serves_at_least: 100 %}\n", steady(10, ample(8'000)));
   c.agrees(strict.service().unavailability, "fraction_of_time_capacity<demand");
 }
 

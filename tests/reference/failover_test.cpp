@@ -45,7 +45,7 @@ TEST(ReferenceCase, B05_ActiveActiveWithImperfectCoverage) {
 
 TEST(ReferenceCase, B06_TakeoverOfAFixedTime) {
   const Case c("B06");
-  const Answer a = ask(b06(), steady(10, 20'000));
+  const Answer a = ask(b06(), steady(10, ample(20'000)));
   steady_measures(c, a);
   c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
   c.agrees(*a.service().outage_length_s, "mean_outage_duration_h", kHour_s);
@@ -55,7 +55,7 @@ TEST(ReferenceCase, B06_TakeoverOfAFixedTime) {
 
 TEST(ReferenceCase, B07_FailbackWithAnOutageOfItsOwn) {
   const Case c("B07");
-  const Answer a = ask(b07(), steady(20, 40'000));
+  const Answer a = ask(b07(), steady(20, ample(40'000)));
   steady_measures(c, a);
   c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
   c.agrees(time_blamed_on(a, "g: failback"), "P(failback in progress)");

@@ -188,7 +188,7 @@ TEST(SteadyState, EndsWithAReturnWhereNobodyComes) {
 /// How long a run may be, so that it has no more events than that: a group that scales has hundreds
 /// a day.
 double span_of(const System& system, double longest_s, double most_events) {
-  constexpr int kParts = 120;
+  constexpr int kParts = 480;
   Simulator simulator(*system.model, {4});
   simulator.begin(0);
   int parts = 0;
@@ -214,7 +214,7 @@ TEST_P(Library, HasTheSameBytesForAnyThreadsAndWidths) {
   e.questions.at_s = {3600.0, 1e6};
   e.threads = 1;
   const std::string golden = json(text, e);
-  for (const unsigned threads : {2U, 7U}) {
+  for (const unsigned threads : effort<std::vector<unsigned>>({7}, {2, 7})) {
     e.threads = threads;
     EXPECT_EQ(json(text, e), golden) << threads << " threads";
   }
@@ -472,7 +472,7 @@ TEST(Crew, OfAnyDisciplineIsTheMachineRepairmanForAlikeMachines) {
   const double rho = 0.1;
   const double p[] = {1.0, 3 * rho, 6 * rho * rho, 6 * rho * rho * rho};
   Campaign e;
-  e.runs = effort<std::uint64_t>(6'000, 20'000);
+  e.runs = effort<std::uint64_t>(1'500, 20'000);
   e.horizon_s = 2 * kYear_s;
   e.steady_state = true;
   for (const char* discipline : {"fcfs", "random", "shared", "priority", "preemptive"}) {

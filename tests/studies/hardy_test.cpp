@@ -103,7 +103,7 @@ void expect_possible(const Estimate& e, double least, double most, const std::st
 }
 
 TEST(Hardy, RunsEndAndTellWhatCanBe) {
-  const int cases = effort(1000, 20'000);
+  const int cases = effort(500, 20'000);
   int good = 0;
   int held = 0;
   for (int seed = 1; seed <= cases; ++seed) {

@@ -58,7 +58,7 @@ TEST(Precision, IsNotReachedInDoubt) {
   const Topology topology = hidden("200d", "5s");
   const auto system = compile(topology, Laws::memoryless);
   const double exact = solve(*system, ExactQuestion{}).services[0].unavailability;
-  const int seeds = effort(2, 100);
+  const int seeds = effort(1, 100);
   int missed = 0;
   for (int seed = 1; seed <= seeds; ++seed) {
     Campaign campaign;

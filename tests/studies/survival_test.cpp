@@ -131,7 +131,7 @@ const Undisturbed& undisturbed(const std::string& study) {
 class Studies : public testing::TestWithParam<std::string> {};
 
 TEST_P(Studies, GiveTheSameBytesOnAnyNumberOfThreads) {
-  for (const char* threads : {"2", "7"}) {
+  for (const char* threads : effort<std::vector<const char*>>({"7"}, {"2", "7"})) {
     const Folder folder;
     const Ended ended = run({kNines, "study", "run", (kFiles / GetParam()).string(), "--store",
                              folder / "x.db", "--threads", threads, "--quiet"});
