@@ -51,7 +51,7 @@ class Sketch {
 
   Bins bins_;  ///< in the order in which they were met
   /// A hash table of the places in `bins_`, counted from 1, with linear probing. Every outage comes
-  /// here, and a map with a node for each bin takes up to a third of the time of a run.
+  /// here, and a map with a node for each bin takes up to half the time of a run.
   std::vector<std::uint32_t> slots_;
   std::uint64_t zeros_ = 0;
   std::uint64_t count_ = 0;
