@@ -184,8 +184,8 @@ double distance(std::vector<double> draws, auto cdf) {
   return worst;
 }
 
-const int kDraws = test::effort(5'000, 20'000);
-const double kKolmogorovAtOneInAMillion = std::sqrt(-std::log(5e-7) / 2 / kDraws);
+constexpr int kDraws = 20'000;
+constexpr double kKolmogorovAtOneInAMillion = 2.7 / 141.42;  // sqrt(-ln(5e-7) / 2) / sqrt(20000)
 
 TEST_P(Laws, HaveTheResidualOfAConditionedLife) {
   for (const double p : {0.05, 0.5, 0.95}) {

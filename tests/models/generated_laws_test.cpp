@@ -204,30 +204,32 @@ TEST(GeneratedTopologies, SayTheSameInAStudy) {
 /// Surges come to each by itself.
 TEST(GeneratedTopologies, HaveEqualFiguresOfEqualServices) {
   int compared = 0;
-  expect_of_all([&](const Topology& topology) -> std::string {
-    if (topology.services.front().settings.has("surges")) return "";
-    std::string text = write_yaml(topology);
-    const std::size_t begin = text.find("\nservices:\n  s:\n") + 11;
-    std::size_t end = begin;
-    do {
-      end = text.find('\n', end) + 1;
-    } while (text.compare(end, 4, "    ") == 0);
-    std::string twin = text.substr(begin, end - begin);
-    twin.replace(2, 1, "twin");
-    text.insert(end, twin);
-    const Loaded both = load_topology("twins.yaml", text, {});
-    if (!both.topology) return "";  // too little capacity for both
-    ++compared;
-    const auto system = compile(*both.topology);
-    const Campaign campaign = few_runs(*both.topology);
-    std::map<std::string, std::string> said;
-    for (const Figure& f :
-         figures_of(estimate(*system, campaign, run_campaign(*system, campaign)))) {
-      said[f.subject] += fmt::format("{} {}\n", f.measure, f.estimate.value);
-    }
-    return said["s"] == said["twin"] ? "" : said["s"] + "\nand\n" + said["twin"] + text;
-  });
-  EXPECT_GT(compared, effort(120, 200));
+  expect_of_all(
+      [&](const Topology& topology) -> std::string {
+        if (topology.services.front().settings.has("surges")) return "";
+        std::string text = write_yaml(topology);
+        const std::size_t begin = text.find("\nservices:\n  s:\n") + 11;
+        std::size_t end = begin;
+        do {
+          end = text.find('\n', end) + 1;
+        } while (text.compare(end, 4, "    ") == 0);
+        std::string twin = text.substr(begin, end - begin);
+        twin.replace(2, 1, "twin");
+        text.insert(end, twin);
+        const Loaded both = load_topology("twins.yaml", text, {});
+        if (!both.topology) return "";  // too little capacity for both
+        ++compared;
+        const auto system = compile(*both.topology);
+        const Campaign campaign = few_runs(*both.topology);
+        std::map<std::string, std::string> said;
+        for (const Figure& f :
+             figures_of(estimate(*system, campaign, run_campaign(*system, campaign)))) {
+          said[f.subject] += fmt::format("{} {}\n", f.measure, f.estimate.value);
+        }
+        return said["s"] == said["twin"] ? "" : said["s"] + "\nand\n" + said["twin"] + text;
+      },
+      effort(250U, 5000U));
+  EXPECT_GT(compared, 200);
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ TEST(Copies, CountWhatPlainRunsCountWithEveryMechanism) {
   const std::vector<std::string> texts = recorded_topologies();
   const std::atomic<bool> never{false};
   int compared = 0;
-  for (std::size_t i = 0; i < texts.size(); i += effort(10U, 1U)) {
+  for (std::size_t i = 0; i < texts.size(); i += effort(5U, 1U)) {
     SCOPED_TRACE(texts[i].substr(0, texts[i].find('\n')));
     const Topology topology = topology_of(texts[i]);
     const auto system = compile(topology);
@@ -103,7 +103,7 @@ TEST(Copies, CountWhatPlainRunsCountWithEveryMechanism) {
     campaign.seed = 2;
     compared += expect_alike(run_campaign(*system, campaign).summary, copies);
   }
-  EXPECT_GT(compared, effort(250, 500));
+  EXPECT_GT(compared, 500);
 }
 
 }  // namespace
