@@ -1,7 +1,7 @@
 # Many questions of a model, and the command line.
 configure_file(nines_version.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp store/*.cpp study/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp run/*.cpp store/*.cpp study/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
 # Runs with copies spend their time here: optimised in full.
 file(GLOB_RECURSE copies CONFIGURE_DEPENDS copies/*.cpp)

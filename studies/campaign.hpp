@@ -17,7 +17,20 @@ namespace nines {
 
 inline constexpr std::uint64_t kMostRuns = 0xC0000000ULL;  ///< pilot runs are numbered from here
 
+/// How many plain runs are made, and whether rare-event sampling follows them. With a precision or
+/// a time limit, that decides the number of runs.
+enum class Sampling : unsigned char {
+  fixed,             ///< exactly `Campaign::runs` plain runs
+  plain_as_needed,   ///< plain runs until the downtime is known to `kKnown`: a few seconds at most
+  with_rare_events,  ///< `Campaign::runs` plain runs, then rare-event sampling
+  as_needed,         ///< up to `Campaign::runs` plain runs, then rare-event sampling
+};
+inline bool samples_rare_events(Sampling sampling) {
+  return sampling == Sampling::with_rare_events || sampling == Sampling::as_needed;
+}
+
 struct Campaign {
+  Sampling sampling = Sampling::fixed;
   std::uint64_t runs = 10'000;
   double horizon_s = kYear_s;
   std::uint64_t seed = 1;
@@ -28,15 +41,12 @@ struct Campaign {
   std::optional<double> precision;              ///< relative half-width at which to stop
   std::string precision_of = "unavailability";  ///< the key of a measure
   bool ends_in_doubt = false;  ///< as it did once: a precise result ends the runs, sound or not
-  /// More runs than `runs` where the downtime is not known to `kKnown`, and fewer where it is known
-  /// long before: a few seconds of work.
-  bool as_needed = false;
-  /// Runs with copies follow where plain runs leave rare outages or losses in doubt.
-  bool with_copies = false;
   std::uint64_t runs_with_copies = 0;  ///< so many, if there are any; 0: until they tell enough
   double confidence = 0.95;
   std::optional<double> time_limit_s;
   Width width = Width::automatic;
+  Laws laws = Laws::as_written;      ///< selects the system that `simulate` runs
+  std::size_t charted_services = 0;  ///< `simulate` records the convergence of the first so many
   const std::atomic<bool>* interrupted = nullptr;
 };
 

@@ -174,7 +174,7 @@ InputDoubt run_with_doubt(const Loaded& loaded, const Campaign& campaign, std::s
   each.runs = result.runs_each =
       (campaign.runs + samples * kRunsPerBlock - 1) / (samples * kRunsPerBlock) * kRunsPerBlock;
   each.precision.reset();
-  each.as_needed = each.with_copies = false;
+  each.sampling = Sampling::fixed;
   each.confidence = 0.95;
   const auto factors = drawn_factors(loaded.topology->doubts, campaign.seed, samples);
   std::vector<Draws> draws;

@@ -5,6 +5,7 @@
 
 #include "studies/compare.hpp"
 #include "studies/other_inputs.hpp"
+#include "studies/run/simulate.hpp"
 #include "studies/study/shift.hpp"
 
 namespace nines {
@@ -70,9 +71,10 @@ InputEffects try_inputs(const Loaded& loaded, const Campaign& campaign,
                         const std::function<void(double)>& progress) {
   const Prepared& topology = *loaded.topology;
   InputEffects all = inputs_of(topology);
-  const Outcome outcome = run_campaign(topology.system(), campaign, {}, &topology);
+  const RunResult result = simulate(topology, campaign);
+  const Outcome& outcome = result.outcome;
   if (outcome.stopped_by == StoppedBy::interrupt) return all;
-  all.usual = estimate(topology.system(), campaign, outcome, Detail::means);
+  all.usual = result.estimates;
   const std::size_t trials = 2 * std::min(all.effects.size(), kMostTried);
   const double whole_s = static_cast<double>(trials) * effort_s(topology.system(), outcome);
   Campaign each = share_of(campaign, outcome, std::clamp(kEffort_s / whole_s, kLeastShare, 1.0));

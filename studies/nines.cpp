@@ -1,13 +1,11 @@
 #include "studies/nines.hpp"
 
-#include <cmath>
 #include <stdexcept>
 
 #include <fmt/format.h>
 
-#include "studies/campaign.hpp"
-#include "studies/estimates.hpp"
 #include "studies/figures.hpp"
+#include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
@@ -29,6 +27,26 @@ std::shared_ptr<const Made> made_of(nines::Loaded loaded) {
   return std::make_shared<Made>(Made{loaded.topology, std::move(told)});
 }
 
+Results results_of(const Prepared& topology, const Simulation::Options& options,
+                   Sampling sampling) {
+  Campaign campaign = campaign_for(topology);
+  campaign.sampling = sampling;
+  campaign.runs = options.runs;
+  campaign.horizon_s = options.horizon_s;
+  campaign.seed = options.seed;
+  campaign.confidence = options.confidence;
+  campaign.threads = options.threads;
+  campaign.steady_state = options.steady_state;
+  const RunResult result = simulate(topology, campaign);
+  Results results;
+  results.runs = result.outcome.summary.runs;
+  for (const Figure& figure : figures_of(result.estimates)) {
+    results.figures[figure.subject][figure.measure] = {figure.estimate.value, figure.estimate.low,
+                                                       figure.estimate.high};
+  }
+  return results;
+}
+
 }  // namespace
 
 Simulation::Simulation(std::shared_ptr<const Loaded> loaded) : loaded_(std::move(loaded)) {}
@@ -43,31 +61,11 @@ Simulation Simulation::from_text(const std::string& text, const std::string& nam
 const std::string& Simulation::warnings() const { return loaded_->warnings; }
 
 Results Simulation::run(const Options& options) const {
-  const bool possible = options.runs > 0 && options.runs <= kMostRuns && options.horizon_s > 0 &&
-                        std::isfinite(options.horizon_s) && options.confidence > 0 &&
-                        options.confidence < 1;
-  if (!possible) {
-    throw std::invalid_argument(
-        fmt::format("{} runs of {} s at a confidence of {}; expected 1 to {} runs, a horizon above "
-                    "0 and a confidence between 0 and 1",
-                    options.runs, options.horizon_s, options.confidence, kMostRuns));
-  }
-  const System& system = loaded_->topology->system();
-  Campaign campaign = campaign_for(*loaded_->topology);
-  campaign.runs = options.runs;
-  campaign.horizon_s = options.horizon_s;
-  campaign.seed = options.seed;
-  campaign.confidence = options.confidence;
-  campaign.threads = options.threads;
-  campaign.steady_state = options.steady_state;
-  const Outcome outcome = run_campaign(system, campaign);
-  Results results;
-  results.runs = outcome.summary.runs;
-  for (const Figure& figure : figures_of(estimate(system, campaign, outcome))) {
-    results.figures[figure.subject][figure.measure] = {figure.estimate.value, figure.estimate.low,
-                                                       figure.estimate.high};
-  }
-  return results;
+  return results_of(*loaded_->topology, options, Sampling::fixed);
+}
+
+Results Simulation::run_as_needed(const Options& options) const {
+  return results_of(*loaded_->topology, options, Sampling::as_needed);
 }
 
 const Range& Results::at(const std::string& subject, const std::string& figure) const {

@@ -46,9 +46,14 @@ class [[gnu::visibility("default")]] Simulation {
     unsigned threads = 0;                  ///< 0: as many as there are usable cores
     bool steady_state = false;             ///< starts in the long run, not with all new
   };
-  /// Throws std::invalid_argument if an option is impossible.
+  /// Simulates exactly `options.runs` runs, as `nines run --runs N` does. Throws
+  /// std::invalid_argument if an option is impossible.
   Results run(const Options& options) const;
   Results run() const { return run(Options{}); }
+  /// Simulates as `nines run` does by default: up to `options.runs` plain runs, then rare-event
+  /// sampling. Use it for designs whose outages are too rare for plain runs.
+  Results run_as_needed(const Options& options) const;
+  Results run_as_needed() const { return run_as_needed(Options{}); }
 
   /// What is right but may not be meant, as `nines validate` prints it; empty: nothing.
   const std::string& warnings() const;

@@ -34,7 +34,7 @@ Campaign share_of(Campaign campaign, const Outcome& outcome, double share) {
   };
   campaign.runs = in_blocks(outcome.summary.runs);
   campaign.runs_with_copies = outcome.copies ? in_blocks(outcome.copies->runs) : 0;
-  campaign.as_needed = campaign.with_copies = false;
+  campaign.sampling = Sampling::fixed;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
   campaign.questions.each_run = false;

@@ -1,11 +1,9 @@
 #include "studies/run_result.hpp"
 
-#include <algorithm>
 #include <type_traits>
 
 #include "engine/base/bytes.hpp"
 #include "models/measures/summary_bytes.hpp"
-#include "studies/seldom.hpp"
 
 namespace nines {
 namespace {
@@ -79,49 +77,6 @@ class Charted {
 };
 
 }  // namespace
-
-Follower::Follower(const Topology& topology, const System& system, const Campaign& campaign,
-                   std::size_t services)
-    : system_(system) {
-  result_.topology = topology.name;
-  result_.campaign = campaign;
-  result_.campaign.interrupted = nullptr;
-  for (const CompiledGroup& group : system.groups) result_.groups.push_back(group.name);
-  result_.convergence.resize(std::min(services, system.services.size()));
-}
-
-void Follower::note(const RunsSummary& summary) {
-  if (summary.runs < next_) return;
-  next_ = summary.runs + std::max<std::uint64_t>(kRunsPerBlock, summary.runs / 25);
-  Campaign by_time = result_.campaign;
-  by_time.precision_of = "unavailability";
-  for (std::size_t s = 0; s < result_.convergence.size(); ++s) {
-    const Estimate u = estimate_for_precision(system_, by_time, summary, summary.services[s]);
-    result_.convergence[s].push_back(
-        {static_cast<double>(summary.runs),
-         map_falling(u, [&](double down_s) { return 1.0 - down_s / by_time.horizon_s; })});
-  }
-}
-
-RunResult Follower::snapshot(Outcome outcome) const {
-  RunResult result = result_;
-  result.outcome = std::move(outcome);
-  result.estimates = estimate(system_, result.campaign, result.outcome);
-  for (std::size_t s = 0; s < result.convergence.size(); ++s) {
-    auto& points = result.convergence[s];
-    const auto runs = static_cast<double>(result.outcome.summary.runs);
-    if (runs > 0 && (points.empty() || points.back().runs < runs)) {
-      points.push_back({runs, result.estimates.services[s].availability});
-    }
-  }
-  return result;
-}
-
-RunResult Follower::result(const Topology& topology, Outcome outcome) const {
-  RunResult result = snapshot(std::move(outcome));
-  note_seldom_seen(topology, system_, result.campaign, result.outcome.summary, result.estimates);
-  return result;
-}
 
 std::string charted_bytes(const RunResult& result) {
   const RunsSummary& seen = result.outcome.summary;

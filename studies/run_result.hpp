@@ -26,25 +26,6 @@ struct RunResult {
   std::vector<std::vector<ConvergencePoint>> convergence;
 };
 
-/// Follows a campaign: how its estimates come in.
-class Follower {
- public:
-  /// `services`: of how many, from the first on, the estimates are noted.
-  Follower(const Topology& topology, const System& system, const Campaign& campaign,
-           std::size_t services = SIZE_MAX);
-
-  /// Called for every block: notes the estimates now and then.
-  void note(const RunsSummary& summary);
-  RunResult snapshot(Outcome outcome) const;
-  /// The last one, held against the structure.
-  RunResult result(const Topology& topology, Outcome outcome) const;
-
- private:
-  const System& system_;
-  RunResult result_;
-  std::uint64_t next_ = 0;
-};
-
 /// What the charts of the first service need of a result, on its way to the program that draws
 /// them.
 std::string charted_bytes(const RunResult& result);

@@ -27,7 +27,9 @@ class ExperimentRun {
     outcome_.warm_up = prepare(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
-    if (campaign_.as_needed) return run_as_needed();
+    if (campaign_.sampling == Sampling::as_needed ||
+        campaign_.sampling == Sampling::plain_as_needed)
+      return run_as_needed();
     if (campaign_.precision || campaign_.time_limit_s) return run_until_stopped();
     run_plain(campaign_.runs, [] { return false; });
     if (!is_cut_short() && wants()) run_copies();

@@ -146,7 +146,8 @@ bool is_pilot_over(const System& system, const RunsSummary& summary) {
 
 bool wants_copies(const System& system, const Campaign& campaign, const RunsSummary& summary,
                   const Topology* topology) {
-  if (!campaign.with_copies || !do_copies_tell(campaign.precision_of)) return false;
+  if (!samples_rare_events(campaign.sampling) || !do_copies_tell(campaign.precision_of))
+    return false;
   const bool goes_on = campaign.precision || campaign.time_limit_s;
   if (!goes_on && has_rare_losses(system, summary)) return true;
   if (campaign.precision_of == "unavailability" && goes_on && summary.runs < kPilotRuns) {
@@ -159,7 +160,7 @@ bool wants_copies(const System& system, const Campaign& campaign, const RunsSumm
 
 bool wants_copies_for_losses(const System& system, const Campaign& campaign,
                              const RunsSummary& summary) {
-  return campaign.with_copies && do_copies_tell(campaign.precision_of) &&
+  return samples_rare_events(campaign.sampling) && do_copies_tell(campaign.precision_of) &&
          has_rare_losses(system, summary);
 }
 

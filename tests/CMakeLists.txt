@@ -111,6 +111,7 @@ nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studi
     studies/seldom_test.cpp studies/stopping_test.cpp
     studies/decision_test.cpp studies/money_test.cpp
   LIBRARIES nines_cli nines_library nines_reference)
+add_dependencies(studies_tests nines)
 nines_test(study_tests LABEL studies
   SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp
     studies/playback_test.cpp studies/store_test.cpp typing.cpp

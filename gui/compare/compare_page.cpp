@@ -350,8 +350,9 @@ void ComparePage::start() {
   comparison_.reset();
   show_designs();
   Campaign campaign = campaign_for(*designs_.front().topology);
-  campaign.with_copies = runs_->value() == runs_->minimum();
-  if (!campaign.with_copies) campaign.runs = static_cast<std::uint64_t>(runs_->value());
+  if (runs_->value() == runs_->minimum()) campaign.sampling = Sampling::with_rare_events;
+  if (campaign.sampling == Sampling::fixed)
+    campaign.runs = static_cast<std::uint64_t>(runs_->value());
   campaign.threads = std::max(1U, usable_cores() - 1);
   task_.start([this, designs = designs_, campaign](const std::atomic<bool>& cancelled) {
     std::vector<Design> asked;

@@ -103,8 +103,8 @@ void RunControls::show_settings(bool shown) { settings_->setVisible(shown); }
 
 Campaign RunControls::campaign(const Topology& topology) const {
   Campaign campaign = campaign_for(topology);
-  campaign.as_needed = campaign.with_copies = runs_->value() == 0;
-  if (!campaign.as_needed) campaign.runs = static_cast<std::uint64_t>(runs_->value());
+  campaign.sampling = runs_->value() == 0 ? Sampling::as_needed : Sampling::fixed;
+  if (runs_->value() != 0) campaign.runs = static_cast<std::uint64_t>(runs_->value());
   campaign.seed = static_cast<std::uint64_t>(seed_->value());
   const Parsed<double> horizon =
       parse_quantity(horizon_->text().toStdString(), Dimension::duration);

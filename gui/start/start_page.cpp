@@ -12,6 +12,7 @@
 #include "gui/look/icons.hpp"
 #include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
+#include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
@@ -213,10 +214,11 @@ void StartPage::simulate() {
     for (const std::string& name : names) {
       const Loaded loaded = load_topology_file(library_path(name));
       Campaign campaign = campaign_for(*loaded.topology);
-      campaign.as_needed = campaign.with_copies = true;
-      found.push_back(run_to_the_end(*loaded.topology, campaign, &cancelled)
-                          .estimates.services.front()
-                          .unavailability.value);
+      campaign.sampling = Sampling::as_needed;
+      campaign.interrupted = &cancelled;
+      const Estimates estimates = nines::simulate(*loaded.topology, campaign).estimates;
+      if (cancelled) return Task::Done();
+      found.push_back(estimates.services.front().unavailability.value);
     }
     return Task::Done([this, found] {
       for (std::size_t i = 0; i < found.size(); ++i) examples_[i].unavailability = found[i];

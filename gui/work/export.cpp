@@ -9,6 +9,7 @@
 
 #include "gui/charts/draw.hpp"
 #include "gui/work/task.hpp"
+#include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
@@ -27,7 +28,9 @@ void export_charts(const QString& path, const QString& folder, const Theme& them
   if (!QDir().mkpath(folder)) {
     throw std::runtime_error((folder + ": cannot be made").toStdString());
   }
-  const RunResult result = run_to_the_end(*loaded.topology, campaign_for(*loaded.topology));
+  Campaign campaign = campaign_for(*loaded.topology);
+  campaign.charted_services = SIZE_MAX;
+  const RunResult result = simulate(*loaded.topology, campaign);
   for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
     const ServiceEstimates& service = result.estimates.services[s];
     QString prefix = folder + "/";

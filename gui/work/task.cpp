@@ -7,8 +7,7 @@
 #include <QPointer>
 
 #include "studies/cli/report.hpp"
-#include "studies/seldom.hpp"
-#include "topologies/compiling/compile.hpp"
+#include "studies/run/simulate.hpp"
 
 namespace nines::gui {
 namespace {
@@ -130,32 +129,24 @@ void RunJob::start(const PreparedPtr& topology, const Campaign& campaign, const 
           Qt::QueuedConnection);
     };
     try {
-      const System& system = topology->system();
       Campaign own = campaign;
       own.interrupted = &shared->interrupted;
-      Follower follower(*topology, system, own);
+      own.charted_services = SIZE_MAX;
       Clock::time_point next = Clock::now() + kBetweenUpdates;
-      Outcome outcome = run_campaign(
-          system, own,
-          [&](const Progress& progress) {
-            follower.note(*progress.so_far);
-            {
-              std::unique_lock lock(shared->mutex);
-              shared->go_on.wait(lock, [&] { return !shared->paused || shared->interrupted; });
-            }
-            const Clock::time_point now = Clock::now();
-            if (now < next || !shared->shown) return;
-            Outcome so_far;
-            so_far.summary = *progress.so_far;
-            auto result = std::make_shared<RunResult>(follower.snapshot(std::move(so_far)));
-            if (progress.runs_with_copies) result->campaign.runs = progress.runs_done;  // no more
-            tell(std::move(result), false);
-            const Clock::time_point after = Clock::now();
-            next =
-                after + std::max<Clock::duration>(kBetweenUpdates, kSnapshotShare * (after - now));
-          },
-          &*topology);
-      const auto last = std::make_shared<RunResult>(follower.result(*topology, std::move(outcome)));
+      const auto on_progress = [&](const Progress& progress, const auto& result_so_far) {
+        {
+          std::unique_lock lock(shared->mutex);
+          shared->go_on.wait(lock, [&] { return !shared->paused || shared->interrupted; });
+        }
+        const Clock::time_point now = Clock::now();
+        if (now < next || !shared->shown) return;
+        auto result = std::make_shared<RunResult>(result_so_far());
+        if (progress.runs_with_copies) result->campaign.runs = progress.runs_done;  // no more
+        tell(std::move(result), false);
+        const Clock::time_point after = Clock::now();
+        next = after + std::max<Clock::duration>(kBetweenUpdates, kSnapshotShare * (after - now));
+      };
+      const auto last = std::make_shared<RunResult>(simulate(*topology, own, on_progress));
       if (finish) finish(*last, shared->interrupted);
       tell(last, true);
     } catch (const std::exception& error) {
@@ -197,17 +188,6 @@ void RunJob::stop() {
   go_on();
   now_->interrupted = true;
   now_->go_on.notify_all();
-}
-
-RunResult run_to_the_end(const Prepared& topology, const Campaign& campaign,
-                         const std::atomic<bool>* cancelled) {
-  const System& system = topology.system();
-  Campaign own = campaign;
-  own.interrupted = cancelled;
-  Follower follower(topology, system, own);
-  Outcome outcome = run_campaign(
-      system, own, [&](const Progress& progress) { follower.note(*progress.so_far); }, &topology);
-  return follower.result(topology, std::move(outcome));
 }
 
 std::string json_of(const Topology& topology, const RunResult& result) {

@@ -81,8 +81,4 @@ class RunJob final : public QObject {
 std::string json_of(const Topology& topology, const RunResult& result);
 std::string csv_of(const Topology& topology, const RunResult& result);
 
-/// A campaign from beginning to end, here and now: for files and lessons.
-RunResult run_to_the_end(const Prepared& topology, const Campaign& campaign,
-                         const std::atomic<bool>* cancelled = nullptr);
-
 }  // namespace nines::gui

@@ -102,7 +102,7 @@ Campaign campaign_of(const CompareOptions& options, const Topology& first) {
   Campaign campaign = campaign_for(first);
   campaign.questions = {};  // objectives are each topology's own: `nines run` judges them
   if (options.runs != 0) campaign.runs = options.runs;
-  campaign.with_copies = options.runs == 0 && !options.plain;
+  if (options.runs == 0 && !options.plain) campaign.sampling = Sampling::with_rare_events;
   campaign.seed = seed_option(options.seed);
   campaign.threads = options.threads;
   campaign.confidence = fraction_option("--confidence", options.confidence);

@@ -21,8 +21,7 @@
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
 #include "studies/other_inputs.hpp"
-#include "studies/run_result.hpp"
-#include "studies/seldom.hpp"
+#include "studies/run/simulate.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/language/quantity.hpp"
@@ -104,8 +103,12 @@ void set_runs(const RunOptions& options, Campaign& e) {
   e.runs = options.runs != 0 ? options.runs : e.precision || e.time_limit_s ? kMostRuns : e.runs;
   const bool is_open = options.runs == 0 && options.until.empty() && options.experiment.empty() &&
                        options.outcomes.empty();
-  e.as_needed = is_open && !e.precision && !e.time_limit_s && options.input_samples == 0;
-  e.with_copies = is_open && !options.plain;
+  const bool adapts = is_open && !e.precision && !e.time_limit_s && options.input_samples == 0;
+  if (is_open && !options.plain) {
+    e.sampling = adapts ? Sampling::as_needed : Sampling::with_rare_events;
+  } else if (adapts) {
+    e.sampling = Sampling::plain_as_needed;
+  }
   if (e.runs > kMostRuns) throw UsageError(fmt::format("--runs: at most {}", kMostRuns));
 }
 
@@ -115,6 +118,8 @@ Campaign campaign_of(const RunOptions& options, const Topology& topology) {
   e.seed = seed_option(options.seed);
   e.threads = options.threads;
   e.steady_state = options.steady_state;
+  e.laws = laws_of(options.memoryless);
+  e.charted_services = options.report.empty() ? 0 : 1;
   e.confidence = fraction_option("--confidence", options.confidence);
   e.interrupted = &interrupted();
   if (!options.until.empty()) {
@@ -288,7 +293,7 @@ int run(const RunOptions& options) {
   const PreparedPtr& topology = loaded.topology;
   const Campaign campaign = campaign_of(options, *topology);
   if (!options.outcomes.empty()) check_outcomes(options, campaign, loaded);
-  const System& system = topology->system(laws_of(options.memoryless));
+  const System& system = topology->system(campaign.laws);
 
   std::optional<Exact> exact;
   if (options.check_exact) {
@@ -307,18 +312,13 @@ int run(const RunOptions& options) {
     study = as_study(options, loaded, campaign);
   }
   StatusLine bar(options.look);
-  Follower follower(*topology, system, campaign, study ? 1 : 0);
-  const auto follow = [&](const Progress& p) {
+  RunResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
     take_time_to_stop();
-    bar.show(campaign, p);
-    follower.note(*p.so_far);
-  };
-  Outcome runs = run_campaign(system, campaign, follow, topology.get());
+    bar.show(campaign, progress);
+  });
   const double spent_s = bar.spent_s();
   bar.clear();
 
-  RunResult result = interrupted_exit_code() == 0 ? follower.result(*topology, std::move(runs))
-                                                  : follower.snapshot(std::move(runs));
   if (is_text(options.look)) share_blame_among_equals(*topology, system, result.estimates);
   const Outcome& outcome = result.outcome;
   const Estimates& estimates = result.estimates;

@@ -19,7 +19,8 @@ LoadedStudy run_as_study(const Loaded& loaded, std::string text, const Campaign&
       "nines-study: 1\ntitle: {}\ntopology: {}\n{}seed: {}\n"
       "confidence: {} %\nsteady_state: {}\n",
       in_quotes(loaded.topology->title.empty() ? loaded.topology->name : loaded.topology->title),
-      in_quotes(texts.path), campaign.with_copies ? "" : fmt::format("runs: {}\n", campaign.runs),
+      in_quotes(texts.path),
+      samples_rare_events(campaign.sampling) ? "" : fmt::format("runs: {}\n", campaign.runs),
       campaign.seed, 100.0 * campaign.confidence, campaign.steady_state);
   texts.text += trim.experiment.empty()
                     ? fmt::format("horizon: {}s\n", campaign.horizon_s)

@@ -170,7 +170,7 @@ int list_sources(const SourcesOptions& options) {
   if (!loaded.topology) return kBadInput;
   const Topology& topology = *loaded.topology;
   Campaign campaign;
-  campaign.as_needed = campaign.with_copies = true;
+  campaign.sampling = Sampling::as_needed;
   campaign.threads = options.threads;
   campaign.interrupted = &interrupted();
   StatusLine status(options.look);

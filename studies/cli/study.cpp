@@ -206,7 +206,7 @@ Opened open_new(const StudyOptions& options) {
   if (!loaded || !any_design_works(*loaded, options.look)) return {};
   if (options.plain) {
     loaded->texts.plain = true;
-    loaded->study->campaign.with_copies = false;
+    loaded->study->campaign.sampling = Sampling::fixed;
   }
   const std::string path = options.store.empty() ? loaded->study->name + ".db" : options.store;
   if (::access(path.c_str(), F_OK) == 0) return go_on(options, path, std::move(*loaded));

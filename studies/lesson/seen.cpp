@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/solve/combine.hpp"
 #include "studies/exact.hpp"
+#include "studies/run/simulate.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines {
@@ -74,11 +75,6 @@ Campaign lesson_campaign(const Topology& topology, const std::atomic<bool>& stop
   campaign.runs = kLessonRuns;
   campaign.interrupted = &stopped;
   return campaign;
-}
-
-Estimates simulated(const Prepared& topology, const Campaign& campaign) {
-  return estimate(topology.system(), campaign,
-                  run_campaign(topology.system(), campaign, {}, &topology), Detail::with_blame);
 }
 
 Seen seen_in_playback(const Playback& playback) {
@@ -173,8 +169,8 @@ Seen long_run_of(const Prepared& topology, const std::atomic<bool>& stopped) {
   std::optional<Seen> exact = solved_exactly(topology, stopped);
   if (exact && (!exact->names.empty() || exact->numbers.at("downtime") == 0)) return *exact;
   Campaign campaign = lesson_campaign(topology, stopped);
-  campaign.as_needed = campaign.with_copies = true;
-  const Estimates estimates = simulated(topology, campaign);
+  campaign.sampling = Sampling::as_needed;
+  const Estimates estimates = simulate(topology, campaign).estimates;
   const ServiceEstimates& s = *std::ranges::max_element(
       estimates.services, {}, [](const ServiceEstimates& one) { return one.unavailability.value; });
   Seen seen = exact.value_or(seen_of_service(s));
@@ -189,9 +185,9 @@ Seen seen_in_step(const LessonStep& step, const std::atomic<bool>& stopped) {
   const Prepared& first = *step.design->topology;
   if (step.deed == Deed::points) return single_points_of(first, stopped, 1);
   Campaign campaign = lesson_campaign(first, stopped);
-  if (step.deed == Deed::run) return seen_in(simulated(first, campaign));
+  if (step.deed == Deed::run) return seen_in(simulate(first, campaign).estimates);
   const Prepared& other = *step.other->topology;
-  campaign.with_copies = true;
+  campaign.sampling = Sampling::with_rare_events;
   return seen_in(
       compare({{"first", &first.system(), &first}, {"other", &other.system(), &other}}, campaign));
 }

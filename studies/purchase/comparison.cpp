@@ -96,7 +96,7 @@ void compare_candidates(Purchase& purchase, const PurchaseWork& work) {
   // Copies follow where the plan needed them for the lead: as many, but ten blocks at least.
   for (const ServiceEstimates& s : lead.planned.estimates.services) {
     if (s.runs_with_copies == 0) continue;
-    campaign.with_copies = true;
+    campaign.sampling = Sampling::with_rare_events;
     campaign.runs_with_copies = std::max<std::uint64_t>(s.runs_with_copies, 10ULL * kRunsPerBlock);
   }
   Comparison comparison = compare(designs, campaign, [&](double share) {

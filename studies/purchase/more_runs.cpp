@@ -13,7 +13,8 @@ Campaign fixed_campaign(const CompiledDesign& design, std::uint64_t runs,
   campaign.runs = runs;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
-  campaign.as_needed = campaign.with_copies = campaign.questions.each_run = false;
+  campaign.sampling = Sampling::fixed;
+  campaign.questions.each_run = false;
   campaign.threads = work.threads;
   campaign.interrupted = work.interrupted;
   return campaign;

@@ -10,11 +10,10 @@
 #include <pybind11/pybind11.h>
 #include <pybind11/stl.h>
 
-#include "studies/campaign.hpp"
-#include "studies/estimates.hpp"
 #include "studies/exact.hpp"
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
+#include "studies/run/simulate.hpp"
 #include "studies/study/factor.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/language/quantity.hpp"
@@ -154,34 +153,30 @@ class PyTopology {
     return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.files));
   }
 
-  PyResults run(std::uint64_t runs, const py::object& horizon, std::uint64_t seed,
+  PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
                 double confidence, unsigned threads, bool steady_state, bool outcomes) const {
     Campaign campaign = campaign_for(topology());
-    campaign.runs = runs;
+    campaign.sampling = runs ? Sampling::fixed : Sampling::as_needed;
+    campaign.runs = runs.value_or(campaign.runs);
     campaign.horizon_s = seconds(horizon, "horizon");
     campaign.seed = seed;
     campaign.confidence = confidence;
     campaign.threads = threads;
     campaign.steady_state = steady_state;
     campaign.questions.each_run = outcomes;
-    if (runs < 1 || runs > kMostRuns || !(campaign.horizon_s > 0) || !(confidence > 0) ||
-        !(confidence < 1)) {
-      throw std::invalid_argument(
-          "expected at least one run, a horizon above 0 and a confidence between 0 and 1");
+    if (outcomes && !runs) {
+      throw std::invalid_argument("outcomes=True needs a number of runs, such as runs=10000");
     }
     return interruptible([&](const std::atomic<bool>& interrupted) {
       campaign.interrupted = &interrupted;
-      const System& system = topology().system();
-      Outcome outcome = run_campaign(system, campaign);
+      RunResult result = simulate(topology(), campaign);
       PyResults results;
-      results.runs = outcome.summary.runs;
-      if (results.runs > 0) {
-        results.figures = figures_of(estimate(system, campaign, outcome));
-      }
-      for (const CompiledService& service : system.services) {
+      results.runs = result.outcome.summary.runs;
+      results.figures = figures_of(result.estimates);
+      for (const CompiledService& service : topology().system().services) {
         results.services.push_back(service.name);
       }
-      results.outcomes = std::move(outcome.summary.outcomes);
+      results.outcomes = std::move(result.outcome.summary.outcomes);
       return results;
     });
   }
@@ -289,7 +284,8 @@ PYBIND11_MODULE(nines, m) {
       .def("run", &PyTopology::run, py::arg("runs") = 10'000, py::arg("horizon") = "1y",
            py::arg("seed") = 1, py::arg("confidence") = 0.95, py::arg("threads") = 0,
            py::arg("steady_state") = false, py::arg("outcomes") = false,
-           "Simulates it, as `nines run` does.")
+           "Simulates so many runs, as `nines run --runs N` does. With runs=None it simulates as "
+           "`nines run` does by default, with rare-event sampling.")
       .def("solve", &PyTopology::solve, py::arg("memoryless") = false,
            "The exact figures of the long run, as `nines solve` finds them.")
       .def("cuts", &PyTopology::cuts, py::arg("service") = "", py::arg("order") = 3,

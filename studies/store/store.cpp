@@ -391,7 +391,7 @@ Store Store::create(const std::string& path, const LoadedStudy& loaded, const Sh
     open->set("input_hash", loaded.base->topology->input_hash);
     open->set("shard", fmt::format("{}/{}", shard.i, shard.of));
     if (!texts.ends_in_doubt) open->set("precise", "past doubt");
-    if (texts.plan_seed ? !texts.plain : study.campaign.with_copies) {
+    if (texts.plan_seed ? !texts.plain : samples_rare_events(study.campaign.sampling)) {
       open->set("copies", "where outages are rare");
     }
     if (texts.plan_seed) open->set("plan", fmt::format("{}", *texts.plan_seed));

@@ -60,7 +60,8 @@ void CompiledDesigns::ask_as_plan(const Topology& topology, Campaign& campaign) 
   if (const auto queue = growing_queue(topology, horizon_.length_s())) {
     throw std::invalid_argument(fmt::format("a queue only grows: {}, on average", queue->text()));
   }
-  campaign.with_copies = !study_.texts.plain;  // a plan has no use for the study's number of runs
+  // A plan ignores the study's number of runs.
+  campaign.sampling = study_.texts.plain ? Sampling::fixed : Sampling::with_rare_events;
   campaign.horizon_s = horizon_.length_s();
   campaign.questions.part_s = horizon_.length_s() / horizon_.parts();
   for (const Bound& bound : study().plan.bounds) {

@@ -334,7 +334,9 @@ void PlanLeader::judge() {
 bool PlanLeader::turns_to_copies(Design& design) {
   DesignResult& result = *design.result;
   const auto& [topology, system, campaign, warm_up] = result.compiled();
-  if (!campaign.with_copies || result.has_tried_copies() || design.is_plain_enough) return false;
+  if (!samples_rare_events(campaign.sampling) || result.has_tried_copies() ||
+      design.is_plain_enough)
+    return false;
   const bool losses_count =
       system->costs.lost_write > 0 || std::ranges::any_of(question_.bounds, [](const Bound& bound) {
         return is_of_losses(bound.measure);

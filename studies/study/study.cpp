@@ -488,7 +488,9 @@ class StudyReader {
     e = campaign_for(*topology());
     e.ends_in_doubt = loaded_.texts.ends_in_doubt;
     const Settings& s = settings_;
-    e.with_copies = !loaded_.texts.plain && !s.has("runs") && !s.has("experiment");
+    if (!loaded_.texts.plain && !s.has("runs") && !s.has("experiment")) {
+      e.sampling = Sampling::with_rare_events;
+    }
     if (s.has("runs")) e.runs = static_cast<std::uint64_t>(s.number("runs"));
     if (s.has("precision")) {
       e.precision = s.number("precision");

@@ -20,7 +20,7 @@ StudyLeader::StudyLeader(CompiledDesigns& designs, Store* store, const Shard& sh
   blocks_of_design_ =
       static_cast<std::uint32_t>((campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock);
   // Where the number of runs hangs on what they say, a design is whole or not there at all.
-  by_block_ = shard_.of > 1 && !campaign.precision && !campaign.with_copies;
+  by_block_ = shard_.of > 1 && !campaign.precision && !samples_rare_events(campaign.sampling);
   std::uint64_t at_most = 0;
   for (std::uint32_t d = 0; d < states_.size(); ++d) {
     for (std::uint32_t b = 0; by_block_ && b < blocks_of_design_; ++b) {

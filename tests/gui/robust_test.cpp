@@ -10,6 +10,7 @@
 #include <QToolButton>
 
 #include "gui/look/words.hpp"
+#include "studies/run/simulate.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"
 #include "topologies/document/document.hpp"
@@ -164,7 +165,8 @@ TEST(Charts, AreWrittenInAllFormats) {
   Loaded loaded = load_topology_file(library_path("web-shop"));
   Campaign campaign = campaign_for(*loaded.topology);
   campaign.runs = 640;
-  const RunResult result = run_to_the_end(*loaded.topology, campaign);
+  campaign.charted_services = SIZE_MAX;
+  const RunResult result = simulate(*loaded.topology, campaign);
   for (const Chart& chart : charts_of(result, 0)) {
     for (const char* ending : {"png", "svg", "pdf", "csv"}) {
       const QString path = folder.path() + "/" + QString::fromStdString(chart.key) + "." + ending;
@@ -198,7 +200,8 @@ TEST(Charts, HaveTheObjectiveOfARunWhereTheyTellOfRuns) {
   Campaign campaign = campaign_for(*loaded.topology);
   campaign.runs = 128;
   campaign.horizon_s = 10 * 86400.0;
-  const RunResult result = run_to_the_end(*loaded.topology, campaign);
+  campaign.charted_services = SIZE_MAX;
+  const RunResult result = simulate(*loaded.topology, campaign);
   for (const Chart& chart : {convergence_chart(result, 0), downtime_chart(result, 0)}) {
     ASSERT_EQ(chart.rules.size(), 1U) << chart.key;
     EXPECT_NEAR(chart.rules[0].at, 0.1 * 86400.0, 1e-6) << chart.key;
@@ -212,7 +215,8 @@ TEST(Charts, AreTheSamePictureTwice) {
   campaign.runs = 640;
   QByteArray twice[2];
   for (QByteArray& picture : twice) {
-    const RunResult result = run_to_the_end(*loaded.topology, campaign);
+    campaign.charted_services = SIZE_MAX;
+    const RunResult result = simulate(*loaded.topology, campaign);
     const QString path = folder.path() + "/a.png";
     save_chart(blame_chart(result, 0), light_theme(), path);
     picture = bytes(path);

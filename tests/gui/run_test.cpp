@@ -55,9 +55,14 @@ TEST_F(Running, FiguresAreThoseOfTheCommandLineDigitForDigit) {
   MainWindow& w = window();
   const std::vector<std::string> names =
       kWatched ? std::vector<std::string>{"one-server"}
-               : std::vector<std::string>{"etcd-three", "web-shop-two-racks", "order-queue"};
-  QStringList options{"--json"};  // the first is run with the settings that both programs have
+               : std::vector<std::string>{"etcd-three", "three-of-everything", "web-shop-two-racks",
+                                          "order-queue"};
+  QStringList options{"--json"};  // the first two are run with the defaults of both programs
   for (const std::string& name : names) {
+    if (name == "web-shop-two-racks") {
+      w.results().findChild<QSpinBox*>("runs")->setValue(1'280);
+      options = {"--json", "--runs", "1280"};
+    }
     ASSERT_TRUE(w.open(QString::fromStdString(library_path(name))));
     w.run();
     ASSERT_TRUE(wait_for([&] { return w.results().job().state() == RunJob::State::idle; }));
@@ -106,13 +111,11 @@ TEST_F(Running, FiguresAreThoseOfTheCommandLineDigitForDigit) {
         expect(group, "lost_writes_per_year", figures.at("lost_writes_per_year"));
       }
     }
-    EXPECT_GE(compared, 21);
+    EXPECT_GE(compared, 21) << name;
     // In large type, to two places.
     const auto nines_now = json.at("services").begin()->at("nines").at("value");
     EXPECT_EQ(w.results().poster().words().value(1),
               QString::number(nines_now.get<double>(), 'f', 2));
-    w.results().findChild<QSpinBox*>("runs")->setValue(1'280);
-    options = {"--json", "--runs", "1280"};
   }
 }
 

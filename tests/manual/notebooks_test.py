@@ -42,18 +42,18 @@ def blocks_of_the_page():
             assert "import nines" not in text or len(said.splitlines()) == 6, said
 
 
-def module_agrees():
-    """All figures of a run and of the exact answer, to the last digit."""
-    command = "nines run web-shop-in-use --runs 1280 --seed 3 --table".split()
+def module_agrees(name, runs):
+    """All figures of a run, to the last digit."""
+    command = ["nines", "run", name, "--seed", "3", "--table"] + (["--runs", str(runs)] if runs else [])
     told = list(csv.reader(io.StringIO(run(command, source))))[1:]
-    said = run([PYTHON, "-"], source, """
+    said = run([PYTHON, "-"], source, f"""
 import nines
-table = nines.load("web-shop-in-use").run(runs=1280, seed=3).table()
+table = nines.load("{name}").run(runs={runs}, seed=3).table()
 for row in zip(*(table[key] for key in ("subject", "measure", "value", "low", "high"))):
     print(*(repr(float(x)) if i > 1 else x for i, x in enumerate(row)), sep="|")
 """)
     rows = [line.split("|") for line in said.splitlines()]
-    assert len(rows) == len(told) > 50, (len(rows), len(told))
+    assert len(rows) == len(told) > 15, (len(rows), len(told))
     for ours, theirs in zip(rows, told):
         numbers = [float(x) if x else float("inf") for x in theirs[2:]]
         assert ours[:2] == theirs[:2] and [abs(float(x)) for x in ours[2:]] == list(map(abs, numbers)), (
@@ -91,6 +91,8 @@ writeLines(out, "r.csv")
 
 
 blocks_of_the_page()
-module_agrees()
+module_agrees("web-shop-in-use", 1280)
+module_agrees("etcd-three", None)
+module_agrees("three-of-everything", None)
 fits_agree()
 print("the page, the module and the fits: as they should be")

@@ -12,9 +12,11 @@
 #include "studies/exact.hpp"
 #include "studies/measures.hpp"
 #include "studies/nines.hpp"
+#include "studies/rows.hpp"
 #include "tests/effort.hpp"
 #include "tests/engine/reference_simulator.hpp"
 #include "tests/files.hpp"
+#include "tests/program.hpp"
 #include "tests/support.hpp"
 #include "topologies/loading/trimmed.hpp"
 
@@ -35,6 +37,30 @@ TEST(Library, GivesTheFiguresOfTheProgram) {
   EXPECT_THROW(results.at("shop", "nothing"), std::out_of_range);
   EXPECT_THROW(Simulation("web-shpo"), std::runtime_error);
   EXPECT_THROW(Simulation::from_text("nines: 1\n"), std::runtime_error);
+}
+
+/// For an ordinary design, and for one of ten nines that plain runs never see down.
+TEST(Library, RunsAsNeededWithTheRowsOfTheProgram) {
+  for (const std::string name : {"etcd-three", "three-of-everything"}) {
+    const Results results = Simulation(name).run_as_needed();
+    const std::string rows = nines("run " + name + " --csv --quiet").out;
+    std::size_t count = 0;
+    for (const auto& [subject, figures] : results.figures) {
+      for (const auto& [measure, range] : figures) {
+        const std::string row =
+            fmt::format("\n{},{},{},{},{}\r", subject, measure, csv_cell(range.value),
+                        csv_cell(range.low), csv_cell(range.high));
+        EXPECT_NE(rows.find(row), std::string::npos) << name << row;
+        ++count;
+      }
+    }
+    EXPECT_EQ(std::ranges::count(rows, '\n'), count + 1) << name;
+    const auto has_downtime = [](const auto& subject) {
+      return subject.second.contains("unavailability") &&
+             subject.second.at("unavailability").value > 0;
+    };
+    EXPECT_TRUE(std::ranges::any_of(results.figures, has_downtime)) << name;
+  }
 }
 
 /// Who asks for what there is not is told what there is: services first, then the figures of one.

@@ -100,7 +100,7 @@ TEST(CopiesOfDesigns, InAStudyAreThoseOfARun) {
     EXPECT_EQ(answer.designs[0].estimates.services[0].unavailability.high,
               estimate(*first->system, first->campaign, run).services[0].unavailability.high);
   }
-  EXPECT_FALSE(pairs("runs: 640\n").study->campaign.with_copies);
+  EXPECT_FALSE(samples_rare_events(pairs("runs: 640\n").study->campaign.sampling));
 }
 
 TEST(CopiesOfDesigns, HaveCommonLuckInAComparison) {

@@ -74,7 +74,7 @@ Answer told(const Topology& topology, Laws laws = Laws::as_written, Campaign cam
   answer.system = compile(topology, laws);
   campaign.questions = campaign_for(topology).questions;
   campaign.runs = 640;
-  campaign.with_copies = true;
+  campaign.sampling = Sampling::with_rare_events;
   answer.outcome = run_campaign(*answer.system, campaign, {}, &topology);
   answer.estimates = estimate(*answer.system, campaign, answer.outcome);
   return answer;
@@ -116,7 +116,7 @@ TEST(Copies, TellEveryFigureOfARarePair) {
   campaign.questions.availability_objective = 0.9999;
   campaign.questions.rto_s = 2 * kHour_s;
   campaign.runs = kMostRuns;
-  campaign.with_copies = true;
+  campaign.sampling = Sampling::with_rare_events;
   const Outcome outcome = run_campaign(*system, campaign, {}, &topology);
   EXPECT_EQ(outcome.stopped_by, StoppedBy::precision);
   const Estimates all = estimate(*system, campaign, outcome);
@@ -227,7 +227,7 @@ TEST(Copies, LookForLargeLossesBehindPreciseSmallOnes) {
   const auto system = compile(topology);
   Campaign campaign;
   campaign.runs = kMostRuns;
-  campaign.with_copies = true;
+  campaign.sampling = Sampling::with_rare_events;
   campaign.precision = 0.05;
   campaign.precision_of = "lost_writes_per_year";
   const Estimates all = estimate(*system, campaign, run_campaign(*system, campaign, {}, &topology));
@@ -365,13 +365,13 @@ TEST(Copies, TellWhatPlainRunsCannot) {
   const Topology topology = of_library("three-of-everything");
   const auto system = compile(topology);
   Campaign campaign = campaign_for(topology);
-  campaign.as_needed = campaign.with_copies = true;
+  campaign.sampling = Sampling::as_needed;
   const Outcome outcome = run_campaign(*system, campaign, {}, &topology);
   const ServiceEstimates s = estimate(*system, campaign, outcome).services[0];
   EXPECT_GT(s.runs_with_copies, 0U);
   EXPECT_LT(s.nines.high - s.nines.low, 0.1);
   EXPECT_EQ(s.by_set.front().names.size(), 3U);
-  campaign.with_copies = false;
+  campaign.sampling = Sampling::plain_as_needed;
   EXPECT_TRUE(estimate(*system, campaign, run_campaign(*system, campaign, {}, &topology))
                   .services[0]
                   .none_seen);

@@ -92,7 +92,7 @@ services: {{app: {{from: users, through: [edge, g]}}}}
 
 Campaign as_needed() {
   Campaign campaign;
-  campaign.as_needed = campaign.with_copies = true;
+  campaign.sampling = Sampling::as_needed;
   return campaign;
 }
 

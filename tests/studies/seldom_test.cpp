@@ -80,7 +80,7 @@ TEST(AsNeeded, GoesOnWhereItHelps) {
   const auto runs = [](const Topology& topology, unsigned threads) {
     const auto system = compile(topology);
     Campaign campaign = campaign_for(topology);
-    campaign.as_needed = true;
+    campaign.sampling = Sampling::plain_as_needed;
     campaign.threads = threads;
     const Outcome outcome = run_campaign(*system, campaign, {}, &topology);
     return std::pair(outcome.summary.runs, to_bytes(outcome.summary));

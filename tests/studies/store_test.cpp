@@ -29,8 +29,8 @@ LoadedStudy small_study() {
   LoadedStudy loaded = load_study_file((kFiles / "precise.yaml").string());
   EXPECT_TRUE(loaded.study) << render(loaded);
   loaded.study->campaign.precision.reset();
-  loaded.study->campaign.with_copies = false;  // as a number of runs in the file has it
-  loaded.study->campaign.runs = 64 * 40 - 5;   // the last block is a part of one
+  loaded.study->campaign.sampling = Sampling::fixed;  // as a number of runs in the file has it
+  loaded.study->campaign.runs = 64 * 40 - 5;          // the last block is a part of one
   return loaded;
 }
 
