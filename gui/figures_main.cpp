@@ -67,7 +67,7 @@ RunResult result_of(const AnsweredDesign& design, const DesignResult& merged, co
   campaign.precision_of = "unavailability";
   std::uint64_t look = 1;
   store.blocks_of(static_cast<std::uint32_t>(design.number), [&](const StoredBlock& block) {
-    if (block.block >= kFirstBlockWithCopies) return;
+    if (block.block >= kFirstOlderBranchBlock) return;
     again.add(block);
     if (again.blocks() < look && again.blocks() != merged.blocks()) return;
     look = next_look(look);

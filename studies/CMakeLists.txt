@@ -3,11 +3,11 @@ configure_file(nines_version.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_versio
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp run/*.cpp store/*.cpp study/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
-# Runs with copies spend their time here: optimised in full.
-file(GLOB_RECURSE copies CONFIGURE_DEPENDS copies/*.cpp)
-add_library(nines_copies OBJECT ${copies})
-target_link_libraries(nines_copies PRIVATE nines_topologies)
-add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_copies>)
+# Rare-event sampling spends its time here: optimised in full.
+file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
+add_library(nines_rare_events OBJECT ${rare_events})
+target_link_libraries(nines_rare_events PRIVATE nines_topologies)
+add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_topologies PRIVATE SQLite::SQLite3
   nines_quick)
 if(MPI_CXX_FOUND)

@@ -243,6 +243,20 @@ double events_of_pilot(const Model& model, const Campaign& campaign) {
   return std::min(campaign.pilot_events, 10.0 * events / (kFewestPilots * kOfOnePilotRun));
 }
 
+/// Returns the events per simulated second that a pilot budgets with. It is the rate of failures
+/// and repairs, unless timers such as those of backups make far more events.
+double pilot_event_rate(const Model& model, const Campaign& campaign, double span_s) {
+  constexpr std::uint64_t kProbeEvents = 20'000;
+  constexpr double kEventsPerFailure = 5.0;  // the budget allows for so many
+  Simulator simulator(model, {campaign.seed, Start::equilibrium, campaign.width});
+  simulator.begin(kFirstPilotRun);
+  bool goes_on = true;
+  while (goes_on && simulator.events() < kProbeEvents) goes_on = simulator.step(span_s);
+  const double measured =
+      static_cast<double>(simulator.events()) / (goes_on ? simulator.now().now_s : span_s);
+  return std::max({1e-300, model.event_rate(), measured / kEventsPerFailure});
+}
+
 /// From runs that are made only for that.
 void find_end_of_transient(const System& system, const Campaign& campaign, double longest_cycle_s,
                            WarmUp& warm_up) {
@@ -250,10 +264,10 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
   const double events = events_of_pilot(model, campaign);
   // Ten of the longest cycles, or as many events as a pilot may cost: then its end is not seen.
   const double wanted_s = 10.0 * longest_cycle_s;
-  const double span_s =
-      std::min(wanted_s, kOfOnePilotRun * events / std::max(1e-300, model.event_rate()));
+  const double events_per_s = pilot_event_rate(model, campaign, wanted_s);
+  const double span_s = std::min(wanted_s, kOfOnePilotRun * events / events_per_s);
   const auto runs = static_cast<std::uint32_t>(
-      std::clamp(events / (span_s * model.event_rate() + 1.0), kFewestPilots, 512.0));
+      std::clamp(events / (span_s * events_per_s + 1.0), kFewestPilots, 512.0));
   DownCounter counter(model, span_s, kPilotBins);
   Simulator simulator(model, {campaign.seed, Start::equilibrium, campaign.width, span_s},
                       {&counter});
@@ -273,6 +287,30 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
       std::max(span_s * static_cast<double>((warm_up.found ? *drop : kPilotBins / 2)) /
                    static_cast<double>(kPilotBins),
                5.0 * system.longest_mean_repair_s);
+}
+
+/// Returns the longest cycle of failure and repair that must settle. The rarest modes hardly shape
+/// the state, and with a constant failure rate they have no age: only their repairs count.
+double longest_cycle_to_settle_s(const Model& model) {
+  constexpr double kRarest = 0.02;  // of all failures
+  std::vector<std::pair<double, const Mode*>> cycles_s;
+  double failures_per_s = 0.0;
+  for (const Mode& mode : model.modes) {
+    const double cycle_s = model.law(mode.life).mean() + model.law(mode.repair).mean();
+    if (!std::isfinite(cycle_s)) continue;
+    cycles_s.emplace_back(cycle_s, &mode);
+    failures_per_s += 1.0 / cycle_s;
+  }
+  std::ranges::stable_sort(cycles_s, std::greater<>(), [](const auto& one) { return one.first; });
+  double longest_s = 0.0;
+  double rarer_per_s = 0.0;
+  for (const auto& [cycle_s, mode] : cycles_s) {
+    rarer_per_s += 1.0 / cycle_s;
+    const bool is_settled =
+        rarer_per_s < kRarest * failures_per_s && model.law(mode->life).memoryless_rate();
+    longest_s = std::max(longest_s, is_settled ? model.law(mode->repair).mean() : cycle_s);
+  }
+  return longest_s;
 }
 
 WarmUp find_warm_up(const System& system, const Campaign& campaign) {
@@ -297,11 +335,7 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
                   });
   if (warm_up.exact) return warm_up;
 
-  double longest_cycle_s = 0.0;
-  for (const Mode& mode : model.modes) {
-    const double cycle_s = model.law(mode.life).mean() + model.law(mode.repair).mean();
-    if (std::isfinite(cycle_s)) longest_cycle_s = std::max(longest_cycle_s, cycle_s);
-  }
+  const double longest_cycle_s = longest_cycle_to_settle_s(model);
   if (longest_cycle_s > 0) find_end_of_transient(system, campaign, longest_cycle_s, warm_up);
   constexpr double kWeek_s = 7 * 86400.0;
   const bool by_calendar = std::ranges::any_of(model.reactions, &Model::NamedReaction::calendar);

@@ -41,7 +41,7 @@ struct Campaign {
   std::optional<double> precision;              ///< relative half-width at which to stop
   std::string precision_of = "unavailability";  ///< the key of a measure
   bool ends_in_doubt = false;  ///< as it did once: a precise result ends the runs, sound or not
-  std::uint64_t runs_with_copies = 0;  ///< so many, if there are any; 0: until they tell enough
+  std::uint64_t branch_blocks = 0;  ///< of rare-event sampling; 0: as many as the result needs
   double confidence = 0.95;
   std::optional<double> time_limit_s;
   Width width = Width::automatic;
@@ -59,9 +59,11 @@ struct WarmUp {
 
 struct Outcome {
   RunsSummary summary;
-  std::optional<RunsSummary> copies;  ///< what runs with copies say besides
-  std::vector<bool>
-      in_doubt;  ///< by service, with copies: the runs alone may have missed something
+  std::optional<RunsSummary> branches;  ///< see rare_events/branch_summary.hpp
+  std::uint64_t branch_blocks = 0;
+  /// The campaign has to account for its rare causes. If the branches do not, `estimate` adds the
+  /// possible harm of these causes to the upper limits.
+  bool owes_check = false;
   StoppedBy stopped_by = StoppedBy::runs;
   WarmUp warm_up;
 };
@@ -71,7 +73,7 @@ struct Progress {
   std::uint64_t runs_at_most = 0;
   const RunsSummary* so_far = nullptr;
   const RunsSummary* block = nullptr;  ///< the one that has come last
-  /// None: `block` is of plain runs. 0: copies were found to be of no use, and `block` is empty.
+  /// Runs of rare-event sampling so far. None: `block` is plain. 0: there is nothing to force.
   std::optional<std::uint64_t> runs_with_copies = {};
 };
 
@@ -99,9 +101,10 @@ Outcome run_campaign(const System& system, const Campaign& campaign,
                      const std::function<void(const Progress&)>& progress = {},
                      const Topology* topology = nullptr);
 
-/// Adds runs with copies to an outcome until `has_enough_copies`; none where they are of no use.
-void run_with_copies(const System& system, const Campaign& campaign, const Topology* topology,
-                     Outcome& outcome, const std::function<void(const Progress&)>& progress = {});
+/// Adds rare-event sampling to the plain runs of an outcome, unless it has nothing to force. It
+/// stops after `campaign.branch_blocks`, or else as `next_runs` says.
+void add_branches(const System& system, const Campaign& campaign, const Topology* topology,
+                  Outcome& outcome, const std::function<void(const Progress&)>& progress = {});
 
 /// The end of the initial transient of a series: MSER-5 (White, Cobb, Spratt, "A comparison of five
 /// steady-state truncation heuristics for simulation", WSC 2000). The number of values to drop, a

@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
-#include "studies/stopping.hpp"
+#include "studies/seldom.hpp"
 
 namespace nines {
 namespace {
@@ -58,10 +58,10 @@ void find_interval(Difference& d, const std::vector<double>& first,
   d.variance_saved = variance_saved(first, other);
 }
 
-/// Of designs with copies, whose numbers of runs differ. The variances of both estimates are
-/// recovered from their intervals (Zou and Donner, Statistics in Medicine 27, 2008). Blocks that
-/// both have give the interval instead where common luck makes it much narrower.
-void find_interval_with_copies(Difference& d) {
+/// Of designs with rare-event sampling, whose numbers of runs differ. The variances of both
+/// estimates are recovered from their intervals (Zou and Donner, Statistics in Medicine 27, 2008).
+/// Blocks that both have give the interval instead where common luck makes it much narrower.
+void find_interval_with_branches(Difference& d) {
   const double value = d.other.value - d.first.value;
   const Estimate apart{
       value, value - std::hypot(d.other.value - d.other.low, d.first.high - d.first.value),
@@ -113,13 +113,69 @@ std::size_t place_of(std::size_t service, Compared measure) {
              : service * kComparedMeasures + static_cast<std::size_t>(measure);
 }
 
-/// Whether runs with copies tell a measure of a design, and not its plain runs.
-bool is_by_copies(const DesignView& design, std::size_t service, Compared measure,
-                  const Estimate& told) {
-  if (!design.blocks.has_copies()) return false;
+/// Whether a figure of a design comes from rare-event sampling.
+bool is_from_branches(const DesignView& design, std::size_t service, Compared measure,
+                      const Estimate& told) {
+  if (!design.blocks.has_branches()) return false;
   const double sure = measure == Compared::cost_per_year ? sure_cost_per_year(design.system) : 0.0;
   const double plain = sure + moments_of(design.blocks.plain(service, measure)).mean;
   return std::fabs(plain - told.value) > 1e-9 * told.value;
+}
+
+/// Returns the sum over the services and groups of a design that a measure is made of, in the unit
+/// of that measure. The cost takes each with its price.
+template <class OfService, class OfLosses>
+double sum_for(const DesignView& design, std::size_t service, Compared measure,
+               OfService of_service, OfLosses of_losses) {
+  const std::vector<ServiceEstimates>& services = design.estimates.services;
+  if (!of_all(measure)) return of_service(services[service], measure);
+  double lost = 0.0;
+  for (const GroupEstimates& group : design.estimates.groups) {
+    if (group.losses && group.losses->counted) lost += of_losses(*group.losses);
+  }
+  if (measure == Compared::lost_writes_per_year) return lost;
+  const CompiledCosts& prices = design.system.costs;
+  double cost = 0.0;
+  const auto add = [&](double price, double amount) { cost += price > 0 ? price * amount : 0.0; };
+  add(prices.lost_write, lost);
+  for (std::size_t s = 0; s < prices.downtime_per_s.size(); ++s) {
+    add(prices.downtime_per_s[s] * kYear_s, of_service(services[s], Compared::unavailability));
+    add(prices.failed_request[s], of_service(services[s], Compared::failed_requests_per_year));
+  }
+  return cost;
+}
+
+/// Returns the harm that the plain runs have probably missed.
+double unseen_in(const DesignView& design, std::size_t service, Compared measure) {
+  const auto of_service = [](const ServiceEstimates& s, Compared which) {
+    return which == Compared::unavailability             ? s.unseen_unavailability
+           : which == Compared::failed_requests_per_year ? s.unseen_requests_per_year
+                                                         : 0.0;
+  };
+  return sum_for(design, service, measure, of_service,
+                 [](const LossEstimates& l) { return l.unseen_writes_per_year; });
+}
+
+/// Returns by how much a figure may lie above its estimate because of its warnings.
+double doubt_in(const DesignView& design, std::size_t service, Compared measure) {
+  const auto of_service = [](const ServiceEstimates& s, Compared which) {
+    if (which == Compared::unavailability) return doubt_of(s, s.unavailability);
+    const bool is_of_requests =
+        which == Compared::failed_requests_per_year && s.failed_requests_per_year;
+    return is_of_requests ? doubt_of(s, *s.failed_requests_per_year) : 0.0;
+  };
+  return sum_for(design, service, measure, of_service,
+                 [](const LossEstimates& l) { return doubt_of(l.seldom, l.lost_writes_per_year); });
+}
+
+/// Widens the interval of a difference by what its blocks cannot show. Unseen harm that both
+/// designs have cancels; the doubt of a warning does not.
+void allow_for_unseen(const DesignView& first, std::size_t s, const DesignView& other,
+                      std::size_t o, Difference& d) {
+  const double shift =
+      d.from_both ? 0.0 : unseen_in(other, o, d.measure) - unseen_in(first, s, d.measure);
+  d.difference.low += std::min(0.0, shift) - doubt_in(first, s, d.measure);
+  d.difference.high += std::max(0.0, shift) + doubt_in(other, o, d.measure);
 }
 
 /// The same runs of all designs.
@@ -206,11 +262,11 @@ void BlockSeries::add(const System& system, const RunsSummary& block) {
   const CostSummary& costs = block.costs;
   plain_[kCost].push_back(costs.all.x / years);
   upkeep_.push_back((costs.all.x - costs.downtime.x - costs.lost.x) / years);
-  add_costs_with_copies();
+  add_costs_of_branches();
 }
 
-void BlockSeries::add_copies(const System& system, const RunsSummary& block) {
-  add_means(system, block, of_copies_);
+void BlockSeries::add_branches(const System& system, const RunsSummary& block) {
+  add_means(system, block, of_branches_);
   double damage = system.costs.lost_write * lost_writes_in(system, block);
   for (std::size_t s = 0; s < system.costs.downtime_per_s.size(); ++s) {
     damage +=
@@ -218,19 +274,19 @@ void BlockSeries::add_copies(const System& system, const RunsSummary& block) {
     damage += system.costs.failed_request[s] * block.services[s].unserved.x;
   }
   damage_.push_back(damage * kYear_s / block.observed_s);
-  add_costs_with_copies();
+  add_costs_of_branches();
 }
 
-void BlockSeries::add_costs_with_copies() {
-  if (!has_copies()) return;
-  std::vector<double>& costs = of_copies_[kCost];
+void BlockSeries::add_costs_of_branches() {
+  if (of_branches_.empty()) return;
+  std::vector<double>& costs = of_branches_[kCost];
   for (std::size_t b = costs.size(); b < std::min(upkeep_.size(), damage_.size()); ++b) {
     costs.push_back(upkeep_[b] + damage_[b]);
   }
 }
 
 const std::vector<double>& BlockSeries::of(std::size_t service, Compared measure) const {
-  return (has_copies() ? of_copies_ : plain_)[place_of(service, measure)];
+  return (has_branches() ? of_branches_ : plain_)[place_of(service, measure)];
 }
 
 const std::vector<double>& BlockSeries::plain(std::size_t service, Compared measure) const {
@@ -252,9 +308,9 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
       const auto b = estimate_of(other.estimates, o, measure);
       if (!a || !b) continue;
       Difference d{measure, of_all(measure) ? "" : name, *a, *b, {}, {}, false};
-      const bool by_copies =
-          is_by_copies(first, s, measure, *a) || is_by_copies(other, o, measure, *b);
-      const auto series = by_copies ? &BlockSeries::of : &BlockSeries::plain;
+      const bool from_branches =
+          is_from_branches(first, s, measure, *a) || is_from_branches(other, o, measure, *b);
+      const auto series = from_branches ? &BlockSeries::of : &BlockSeries::plain;
       find_interval(d, (first.blocks.*series)(s, measure), (other.blocks.*series)(o, measure),
                     confidence);
       if (measure == Compared::cost_per_year) {
@@ -264,7 +320,8 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
         if (!d.from_both)
           d.difference = map_rising(d.difference, [&](double x) { return x + sure; });
       }
-      if (by_copies) find_interval_with_copies(d);
+      if (from_branches) find_interval_with_branches(d);
+      allow_for_unseen(first, s, other, o, d);
       found.push_back(std::move(d));
     }
   }
@@ -316,14 +373,18 @@ Comparison compare(const std::vector<Design>& designs, const Campaign& campaign,
     ComparedDesign& design = comparison.designs[i];
     design.outcome.stopped_by = outcome.stopped_by;
     const System& system = *designs[i].system;
-    if (outcome.stopped_by == StoppedBy::runs &&
-        wants_copies(system, whole, design.outcome.summary, designs[i].topology)) {
-      run_with_copies(system, whole, designs[i].topology, design.outcome, [&](const Progress& p) {
-        if (p.block->runs > 0) blocks[i].add_copies(system, *p.block);
+    blocks[i].follow_branches();
+    design.outcome.owes_check = samples_rare_events(whole.sampling) && whole.branch_blocks == 0;
+    if (outcome.stopped_by == StoppedBy::runs && samples_rare_events(whole.sampling)) {
+      add_branches(system, whole, designs[i].topology, design.outcome, [&](const Progress& p) {
+        if (p.block->runs > 0) blocks[i].add_branches(system, *p.block);
         if (progress) progress(1.0);
       });
     }
     design.estimates = estimate(system, whole, design.outcome);
+    if (designs[i].topology != nullptr && design.outcome.stopped_by != StoppedBy::interrupt) {
+      warn_of_rare_causes(*designs[i].topology, system, whole, design.outcome, design.estimates);
+    }
   }
   for (std::size_t i = 1; i < designs.size(); ++i) {
     comparison.designs[i].differences = differences(

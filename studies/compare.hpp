@@ -35,22 +35,25 @@ std::optional<double> variance_saved(const std::vector<double>& first,
 class BlockSeries {
  public:
   void add(const System& system, const RunsSummary& block);
-  /// A block of runs with copies, which has the failures of the plain block of its number.
-  void add_copies(const System& system, const RunsSummary& block);
-  bool has_copies() const { return !of_copies_.empty(); }
-  /// By block: of runs with copies where there are any, else of plain runs.
+  /// Adds a block of rare-event sampling. Its trunks repeat the plain block of its number.
+  void add_branches(const System& system, const RunsSummary& block);
+  /// Makes `of` return the blocks of rare-event sampling, as soon as there are any.
+  void follow_branches() { follows_branches_ = true; }
+  bool has_branches() const { return follows_branches_ && !of_branches_.empty(); }
+  /// By block: of rare-event sampling if `has_branches`, else of plain runs.
   const std::vector<double>& of(std::size_t service, Compared measure) const;
   const std::vector<double>& plain(std::size_t service, Compared measure) const;
 
  private:
-  void add_costs_with_copies();
+  void add_costs_of_branches();
 
+  bool follows_branches_ = false;
   // By service and measure.
   std::vector<std::vector<double>> plain_;
-  std::vector<std::vector<double>> of_copies_;
+  std::vector<std::vector<double>> of_branches_;
   // By block.
   std::vector<double> upkeep_;  ///< repairs and rents, which plain runs alone tell
-  std::vector<double> damage_;  ///< cost of downtime and lost writes, of runs with copies
+  std::vector<double> damage_;  ///< cost of downtime and lost writes, from rare-event sampling
 };
 
 /// How a design differs from the first one in one measure.
@@ -98,7 +101,8 @@ std::optional<Estimate> estimate_of(const Estimates& estimates, std::size_t serv
                                     Compared measure);
 /// Services of the first topology that the other has not: there is nothing to compare them with.
 std::vector<std::string> missing_services(const Topology& first, const Topology& other);
-/// How one design differs from another, block by block as far as both have them.
+/// How one design differs from another, block by block as far as both have them. The interval of a
+/// difference also allows for harm that the blocks have not seen, and for designs with a warning.
 std::vector<Difference> differences(const DesignView& first, const DesignView& other,
                                     double confidence);
 
@@ -108,7 +112,7 @@ std::vector<Difference> differences(const DesignView& first, const DesignView& o
 /// runs, which are independent: an interval is Student's t over the blocks (Law, "Simulation
 /// Modeling and Analysis", 2015, section 10.2.1, the paired-t interval, with blocks for
 /// replications). `campaign` must not stop by precision; its runs are rounded up to whole blocks.
-/// Designs with rare outages then have runs with copies, if the campaign allows them.
+/// Rare-event sampling then checks each design, if the campaign allows it.
 /// `progress` is told the share of the runs that are done.
 Comparison compare(const std::vector<Design>& designs, const Campaign& campaign,
                    const std::function<void(double share)>& progress = {});

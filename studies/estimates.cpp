@@ -9,6 +9,7 @@
 #include "models/measures/close_look.hpp"
 #include "models/mechanisms/experiment.hpp"
 #include "models/mechanisms/queueing_crew.hpp"
+#include "studies/cost_estimates.hpp"
 #include "studies/measures.hpp"
 #include "studies/objectives.hpp"
 
@@ -17,11 +18,8 @@ namespace {
 
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
 constexpr std::size_t kMostBlamed = 50;
-constexpr std::size_t kMostCounts = 64;  // of the law of the number of outages
-
-Estimate scaled(const Estimate& e, double factor) {
-  return map_rising(e, [factor](double x) { return x * factor; });
-}
+constexpr double kTimesTheWarning = 3.0;  // a warning gives only the order of magnitude
+constexpr std::size_t kMostCounts = 64;   // of the law of the number of outages
 
 /// How long an outage that was never seen is taken to be: the longest mean repair in the topology,
 /// or the horizon, if that is shorter.
@@ -121,7 +119,7 @@ Estimate response_quantile(const ResponseWeights& weights, const ResponseBook& b
   };
   std::array<double, Spans::kGroups> by_group{};
   const auto time_of = [&](double share) {
-    if (share <= 0.0) return 0.0;
+    if (share <= below(0.0, by_group)) return 0.0;
     if (share >= 1.0) return kInfinity;
     double low = 0.0;
     double high = 1e-3;
@@ -177,8 +175,7 @@ std::optional<DelayEstimate> delay_of(const PairSums& sums, const Spans& spans, 
   const Estimate mean = sums.x > 0 ? ratio(sums, confidence) : Estimate{};
   if (detail != Detail::all) return DelayEstimate{mean, {}};
   DelayEstimate delay{mean, quantiles_of(spans, confidence)};
-  const Quantiles& q = delay.quantiles_s;
-  if (mean.value <= std::min(1.01 * q.p95.value, 3.0 * q.p50.value)) return delay;
+  if (!is_made_by_long_ones(delay)) return delay;
   double count = 0.0;
   double sum_s = 0.0;
   for (const Spans::Pair& group : spans.groups()) {
@@ -536,6 +533,23 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
 
 }  // namespace
 
+const char* name_of(SeldomSeen::Reason reason) {
+  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement"};
+  return kNames.at(static_cast<std::size_t>(reason));
+}
+
+const std::vector<SeldomSeen>& warnings_of(const GroupEstimates& group) {
+  static const std::vector<SeldomSeen> none;
+  return group.losses ? group.losses->seldom : none;
+}
+
+bool uses_branches(const Estimates& estimates) {
+  return std::ranges::any_of(estimates.services,
+                             [](const auto& s) { return s.runs_with_copies > 0; }) ||
+         std::ranges::any_of(estimates.groups,
+                             [](const auto& g) { return g.losses && g.losses->from_branches; });
+}
+
 std::optional<Estimate> lost_writes_of(const Estimates& estimates) {
   std::optional<Estimate> all;
   for (const GroupEstimates& group : estimates.groups) {
@@ -547,83 +561,26 @@ std::optional<Estimate> lost_writes_of(const Estimates& estimates) {
   return all;
 }
 
-namespace {
-
-/// The bound on what was never seen: that many times of the dearest that one time may cost.
-CostEstimates estimate_costs(const System& system, const RunsSummary& summary, double confidence,
-                             double assumed_s) {
-  const CompiledCosts& compiled = system.costs;
-  const double per_year = kYear_s * static_cast<double>(summary.runs) / summary.observed_s;
-  const auto yearly = [&](const PairSums& sums, double at_once) {
-    if (!(sums.x > 0)) {
-      return Estimate{
-          0.0, 0.0,
-          at_once > 0 ? rate_of_none(summary.runs, confidence) * per_year * at_once : 0.0};
-    }
-    return scaled(mean_over_runs(sums.x, sums.xx, std::max(sums.largest_x, at_once), sums.added,
-                                 summary.runs, confidence),
-                  per_year);
-  };
-  double dearest_repair = 0.0;
-  for (const auto& [mode, price] : compiled.repairs) {
-    dearest_repair = std::max(dearest_repair, price);
-  }
-  double dearest_outage = 0.0;
-  for (const double per_s : compiled.downtime_per_s) dearest_outage += per_s * assumed_s;
-  for (std::size_t s = 0; s < compiled.failed_request.size(); ++s) {
-    const double offered_per_s = summary.services[s].offered / summary.observed_s;
-    if (compiled.failed_request[s] > 0)
-      dearest_outage += compiled.failed_request[s] * offered_per_s * assumed_s;
-  }
-  const CostSummary& seen = summary.costs;
-  CostEstimates costs;
-  costs.currency = compiled.currency;
-  costs.capital = compiled.capital_per_s * kYear_s;
-  costs.running = compiled.running_per_s * kYear_s;
-  costs.repairs = yearly(seen.repairs, dearest_repair);
-  PairSums visits;
-  visits.x = seen.repairs.y;
-  visits.xx = seen.repairs.yy;
-  // At most so many in a run: the dearest had them at the lowest price, and their square is one of
-  // those that were added up.
-  double cheapest_repair = dearest_repair;
-  for (const auto& [mode, price] : compiled.repairs) {
-    cheapest_repair = std::min(cheapest_repair, price);
-  }
-  visits.largest_x =
-      std::max(1.0, std::min(seen.repairs.largest_x / std::max(1e-300, cheapest_repair),
-                             std::sqrt(seen.repairs.yy)));
-  visits.added = seen.repairs.added;
-  costs.repair_visits = yearly(visits, compiled.repairs.empty() ? 0.0 : 1.0);
-  costs.downtime = yearly(seen.downtime, dearest_outage);
-  // None seen: nobody knows how many writes one loss would have been.
-  const bool may_lose = compiled.lost_write > 0;
-  costs.lost_writes = yearly(seen.lost, 0.0);
-  if (may_lose && !(seen.lost.x > 0)) costs.lost_writes.high = kInfinity;
-  costs.all = yearly(seen.all, dearest_repair + dearest_outage);
-  // What was not seen of one sort is not seen in the sum, either.
-  if (seen.all.x > 0) {
-    if (!(seen.repairs.x > 0)) costs.all.high += costs.repairs.high;
-    if (!(seen.downtime.x > 0)) costs.all.high += costs.downtime.high;
-  }
-  if (may_lose && !(seen.lost.x > 0)) costs.all.high = kInfinity;
-  const double sure = costs.capital + costs.running;
-  // What members cost that are there at times is a part of the sum, and of what runs.
-  if (!compiled.rents.empty()) {
-    costs.capital += seen.all.y * per_year / static_cast<double>(summary.runs);
-    costs.running += (seen.all.x - seen.all.y - seen.repairs.x - seen.downtime.x - seen.lost.x) *
-                     per_year / static_cast<double>(summary.runs);
-  }
-  costs.all = map_rising(costs.all, [&](double x) { return sure + x; });
-  return costs;
-}
-
-}  // namespace
-
 std::optional<double> runs_to_an_outage(const ServiceEstimates& s) {
   if (!(s.any_outage > 0) || s.any_outage > 0.01) return std::nullopt;
   const double digit = std::pow(10.0, std::floor(-std::log10(s.any_outage)) - 2.0);
   return std::round(1.0 / s.any_outage / digit) * digit;
+}
+
+double doubt_of(const std::vector<SeldomSeen>& warnings, const Estimate& figure) {
+  double margin = 0.0;
+  for (const SeldomSeen& one : warnings) {
+    // For the other reasons, the upper limit already includes the harm.
+    const bool is_in_limit = one.reason != SeldomSeen::Reason::undersampled;
+    const double harm = figure.value * one.share / std::max(1e-9, 1.0 - one.share);
+    margin = std::max(margin, is_in_limit ? figure.high - figure.value : kTimesTheWarning * harm);
+  }
+  return margin;
+}
+
+double doubt_of(const ServiceEstimates& s, const Estimate& figure) {
+  const bool has_unnamed = rests_on_few_runs(s) || has_unlisted_sets(s);
+  return std::max(doubt_of(s.seldom, figure), has_unnamed ? kTimesTheWarning * figure.value : 0.0);
 }
 
 std::vector<std::string> single_points_of(const ServiceEstimates& s) {

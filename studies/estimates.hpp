@@ -26,6 +26,29 @@ struct DelayEstimate {
   double mean_of_long_s = 0.0;
 };
 
+/// Whether a few long times make the mean.
+inline bool is_made_by_long_ones(const DelayEstimate& delay) {
+  const Quantiles& q = delay.quantiles_s;
+  return delay.mean_s.value > std::min(1.01 * q.p95.value, 3.0 * q.p50.value);
+}
+
+/// A warning: a cause that matters to a figure, and that the figure does not account for.
+struct SeldomSeen {
+  enum class Reason : unsigned char {
+    undersampled,  ///< the plain runs have seen too few such events; the interval is too narrow
+    not_sampled,   ///< neither estimator has sampled it enough; the upper limit includes its harm
+    disagreement,  ///< plain runs and rare-event sampling disagree on it; the interval spans both
+  };
+  std::vector<std::string> names;  ///< failures that last together, or one cause: "web-1/hardware"
+  double every_s = 0.0;            ///< mean time between such events
+  double share = 0.0;              ///< of the figure, roughly
+  Reason reason = Reason::undersampled;
+  std::string measure = "unavailability";  ///< the key of the figure
+};
+
+/// Returns "undersampled", "not_sampled" or "disagreement".
+const char* name_of(SeldomSeen::Reason reason);
+
 /// What was lost of acknowledged writes. Of a group without a workload only how often and how far
 /// back.
 struct LossEstimates {
@@ -40,6 +63,9 @@ struct LossEstimates {
   std::optional<DelayEstimate> reach_s;  ///< how far back it reached: the recovery point
   bool may_lose_data = false;            ///< all of it
   Estimate data_losses_per_year;         ///< of all copies
+  bool from_branches = false;            ///< rare-event sampling gave these figures
+  double unseen_writes_per_year = 0.0;   ///< see `ServiceEstimates::unseen_unavailability`
+  std::vector<SeldomSeen> seldom;
 };
 
 /// What waits in a queue.
@@ -75,13 +101,6 @@ struct BlameShare {
   Estimate share;                  ///< of the downtime
 };
 
-/// Failures that take a service down while they last, and of which the runs have seen too few.
-struct SeldomSeen {
-  std::vector<std::string> names;  ///< "web-1/hardware"
-  double every_s = 0.0;            ///< how seldom they come, on average
-  double share = 0.0;              ///< of the downtime, about
-};
-
 struct ServiceEstimates {
   std::string name;
   std::optional<std::size_t> part_of;  ///< of a class with a path of its own: its service
@@ -91,10 +110,9 @@ struct ServiceEstimates {
   /// Where it is small, a few long outages make the figure, and longer ones may be unseen.
   double carried_by_runs = 0.0;
   double runs = 0.0;  ///< all of them
-  /// Runs with copies, in which several failures were made to meet, if these tell downtime, outages
-  /// and causes; else 0.
+  /// Runs of rare-event sampling, if downtime, outages and causes come from it; else 0.
   std::uint64_t runs_with_copies = 0;
-  /// With copies: share of the downtime by sets of failures towards which nothing was forced.
+  /// Of rare-event sampling: share of the downtime by failure sets that were not forced.
   Estimate unlisted_share{0.0, 0.0, 0.0};
   Estimate unavailability;
   Estimate availability;
@@ -111,7 +129,7 @@ struct ServiceEstimates {
   std::optional<Estimate> time_between_s;  ///< mean up time between outages
   std::optional<Quantiles> time_between_quantiles_s;
   Estimate no_outage;       ///< probability of a run without an outage
-  double any_outage = 0.0;  ///< with copies: 1 less that, with all its digits
+  double any_outage = 0.0;  ///< of rare-event sampling: 1 less that, with all its digits
   std::vector<std::pair<std::uint64_t, Estimate>> outages_law;  ///< P(N = n), n from 0
   std::optional<Estimate> first_outage_s;  ///< mean time, where every run has had one
   std::optional<Quantiles> first_outage_quantiles_s;
@@ -132,8 +150,12 @@ struct ServiceEstimates {
   std::vector<BlameShare> by_work;          ///< of a crew that is waited for: "unnoticed"
   std::vector<BlameShare> failed_by_cause;  ///< the same of failed requests
   std::vector<BlameShare> by_set;
-  std::vector<SeldomSeen> seldom;  ///< see note_seldom_seen; empty: none, or nobody has looked
-  bool explained = false;          ///< by its cut sets, which are all known: nothing is unseen
+  std::vector<SeldomSeen> seldom;
+  bool explained = false;  ///< its cut sets or rare-event sampling show that nothing is unseen
+  /// What events add that the plain runs have probably missed, as rare-event sampling measured it.
+  /// Zero unless the figure is that of the plain runs.
+  double unseen_unavailability = 0.0;
+  double unseen_requests_per_year = 0.0;
 };
 
 /// The downtime of a year that `downtime_cost` is paid for.
@@ -154,7 +176,7 @@ inline bool rests_on_few_runs(const ServiceEstimates& s) {
          s.carried_by_runs < few;
 }
 
-/// Whether copies have met sets of failures by luck alone, so that other sets may be missing.
+/// Whether branches have met failure sets by luck alone, so that other sets may be missing.
 inline bool has_unlisted_sets(const ServiceEstimates& s) { return s.unlisted_share.value > 0.01; }
 
 /// In how many runs one has an outage, to three digits; none: more than one run in 100 has, or too
@@ -165,6 +187,10 @@ std::optional<double> runs_to_an_outage(const ServiceEstimates& s);
 inline bool is_too_narrow(const ServiceEstimates& s) {
   return !s.seldom.empty() || rests_on_few_runs(s) || has_unlisted_sets(s);
 }
+/// Returns by how much the true value of a figure may lie above its estimate, given the warnings of
+/// its service or group. Returns 0 without a warning. No verdict may rest on less than this margin.
+double doubt_of(const std::vector<SeldomSeen>& warnings, const Estimate& figure);
+double doubt_of(const ServiceEstimates& s, const Estimate& figure);
 /// The components of which each takes the service down whenever it fails.
 std::vector<std::string> single_points_of(const ServiceEstimates& s);
 /// Whether it counts as up for longer than it is down while it turns requests away, or turns away
@@ -231,9 +257,15 @@ enum class Detail : unsigned char {
 
 Estimates estimate(const System& system, const Campaign& campaign, const RunsSummary& summary,
                    Detail detail = Detail::all);
-/// The same where some runs had copies: these tell each figure that they know better.
+/// The same with rare-event sampling: see rare_events/combine.hpp.
 Estimates estimate(const System& system, const Campaign& campaign, const Outcome& outcome,
                    Detail detail = Detail::all);
+
+/// Returns the warnings about the losses of a group.
+const std::vector<SeldomSeen>& warnings_of(const GroupEstimates& group);
+
+/// Whether any figure comes from rare-event sampling.
+bool uses_branches(const Estimates& estimates);
 
 /// Of all groups together; none: no group counts its writes.
 std::optional<Estimate> lost_writes_of(const Estimates& estimates);

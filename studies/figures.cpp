@@ -40,6 +40,15 @@ void add(std::vector<Figure>& figures, const std::string& subject,
   }
 }
 
+void add(std::vector<Figure>& figures, const std::string& subject,
+         const std::vector<SeldomSeen>& warnings) {
+  for (const SeldomSeen& one : warnings) {
+    figures.push_back({subject,
+                       fmt::format("{}:{}", kSeldomSeen, fmt::join(one.names, " + ")),
+                       {one.share, -kUnknown, kUnknown}});
+  }
+}
+
 std::vector<Figure> by_year(const Estimates& estimates) {
   std::vector<Figure> figures;
   for (const ServiceEstimates& s : estimates.services) {
@@ -56,17 +65,14 @@ std::vector<Figure> by_year(const Estimates& estimates) {
     for (const BlameShare& b : s.by_cause) {
       figures.push_back({s.name, "blame:" + b.names.front(), b.share});
     }
-    for (const SeldomSeen& one : s.seldom) {
-      figures.push_back({s.name,
-                         fmt::format("{}:{}", kSeldomSeen, fmt::join(one.names, " + ")),
-                         {one.share, -kUnknown, kUnknown}});
-    }
+    add(figures, s.name, s.seldom);
   }
   for (const GroupEstimates& g : estimates.groups) {
     for (const GroupMeasure& measure : group_measures()) {
       add(figures, g.name, measure, measure.told(g));
     }
     add(figures, g.name, g.figures);
+    add(figures, g.name, warnings_of(g));
   }
   if (estimates.costs) {
     for (const auto& measure : cost_measures()) {

@@ -223,7 +223,7 @@ std::optional<InputDoubt> doubt_about(const Loaded& loaded, const Campaign& camp
   constexpr double kLoadingOfComponent_s = 1e-4;
   const Prepared& topology = *loaded.topology;
   if (topology.doubts.empty() || outcome.summary.runs == 0) return std::nullopt;
-  Campaign shared = share_of(campaign, outcome, kShare);
+  Campaign shared = share_of(topology.system(), campaign, outcome, kShare);
   const double of_a_draw_s =
       effort_s(topology.system(), outcome) * static_cast<double>(shared.runs) /
           static_cast<double>(outcome.summary.runs) +

@@ -45,7 +45,7 @@ struct InputDoubt {
 /// (Sun, Apley, Staum, "Efficient nested simulation for estimating the variance of a conditional
 /// expectation", Operations Research 59, 2011); quantiles are those of the draws, drawn together by
 /// the share that chance has in their spread. `runs` of the campaign are shared out among the
-/// draws, in whole blocks; each draw has its `runs_with_copies`. Throws std::invalid_argument, with
+/// draws, in whole blocks; each draw has its `branch_blocks`. Throws std::invalid_argument, with
 /// the draw, where an input within its range makes no valid topology. `trim`: what of each draw is
 /// simulated.
 InputDoubt run_with_doubt(const Loaded& loaded, const Campaign& campaign, std::size_t samples,

@@ -25,9 +25,10 @@ struct Trial {
 
   Trial(PreparedPtr of, const Campaign& campaign) : topology(std::move(of)) {
     const System& system = topology->system();
+    blocks.follow_branches();
     const Outcome outcome = run_share(*topology, campaign, [&](const Progress& p) {
       if (p.block->runs == 0) return;
-      p.runs_with_copies ? blocks.add_copies(system, *p.block) : blocks.add(system, *p.block);
+      p.runs_with_copies ? blocks.add_branches(system, *p.block) : blocks.add(system, *p.block);
     });
     is_whole = outcome.stopped_by == StoppedBy::runs;
     if (is_whole) estimates = estimate(system, campaign, outcome, Detail::means);
@@ -77,7 +78,8 @@ InputEffects try_inputs(const Loaded& loaded, const Campaign& campaign,
   all.usual = result.estimates;
   const std::size_t trials = 2 * std::min(all.effects.size(), kMostTried);
   const double whole_s = static_cast<double>(trials) * effort_s(topology.system(), outcome);
-  Campaign each = share_of(campaign, outcome, std::clamp(kEffort_s / whole_s, kLeastShare, 1.0));
+  Campaign each = share_of(topology.system(), campaign, outcome,
+                           std::clamp(kEffort_s / whole_s, kLeastShare, 1.0));
   each.runs = std::max(
       each.runs, std::min(outcome.summary.runs / kRunsPerBlock, kBlocksOfPairs) * kRunsPerBlock);
   each.confidence = 0.99;  // many differences are judged

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "studies/effort.hpp"
+#include "studies/estimates.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines {
@@ -27,13 +28,15 @@ Loaded with_inputs(const Loaded& loaded, const std::map<std::uint32_t, std::stri
   return load_topology(loaded.source, std::move(root), loaded.files);
 }
 
-Campaign share_of(Campaign campaign, const Outcome& outcome, double share) {
-  const auto in_blocks = [&](std::uint64_t runs) {
-    return kRunsPerBlock *
-           static_cast<std::uint64_t>(std::ceil(share * static_cast<double>(runs) / kRunsPerBlock));
+Campaign share_of(const System& system, Campaign campaign, const Outcome& outcome, double share) {
+  const auto share_of_blocks = [&](double blocks) {
+    return static_cast<std::uint64_t>(std::ceil(share * blocks));
   };
-  campaign.runs = in_blocks(outcome.summary.runs);
-  campaign.runs_with_copies = outcome.copies ? in_blocks(outcome.copies->runs) : 0;
+  const bool has_rare_harm = uses_branches(estimate(system, campaign, outcome, Detail::means));
+  campaign.runs =
+      kRunsPerBlock * share_of_blocks(static_cast<double>(outcome.summary.runs) / kRunsPerBlock);
+  campaign.branch_blocks =
+      has_rare_harm ? share_of_blocks(static_cast<double>(outcome.branch_blocks)) : 0;
   campaign.sampling = Sampling::fixed;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
@@ -44,16 +47,16 @@ Campaign share_of(Campaign campaign, const Outcome& outcome, double share) {
 Outcome run_share(const Prepared& topology, const Campaign& campaign,
                   const std::function<void(const Progress&)>& progress) {
   Outcome outcome = run_campaign(topology.system(), campaign, progress);
-  if (campaign.runs_with_copies > 0 && outcome.stopped_by == StoppedBy::runs) {
-    run_with_copies(topology.system(), campaign, &topology, outcome, progress);
+  if (campaign.branch_blocks > 0 && outcome.stopped_by == StoppedBy::runs) {
+    add_branches(topology.system(), campaign, &topology, outcome, progress);
   }
   return outcome;
 }
 
 double effort_s(const System& system, const Outcome& outcome) {
-  // Runs with copies count their effort as events, in microseconds.
+  // Branches count their effort as events, in microseconds.
   return effort_s(system, outcome.summary) +
-         (outcome.copies ? 1e-6 * static_cast<double>(outcome.copies->events) : 0.0);
+         (outcome.branches ? 1e-6 * static_cast<double>(outcome.branches->events) : 0.0);
 }
 
 }  // namespace nines

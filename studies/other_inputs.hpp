@@ -15,7 +15,7 @@ Loaded with_inputs(const Loaded& loaded, const std::map<std::uint32_t, std::stri
 
 /// A share of the plain runs of an outcome and of its runs with copies, in whole blocks, and no
 /// rule that stops them.
-Campaign share_of(Campaign campaign, const Outcome& outcome, double share);
+Campaign share_of(const System& system, Campaign campaign, const Outcome& outcome, double share);
 
 /// The plain runs of such a campaign, then those with copies.
 Outcome run_share(const Prepared& topology, const Campaign& campaign,

@@ -1,17 +1,18 @@
-// Running a campaign: plain runs, then runs with copies where the plain ones leave doubt.
+// Running a campaign: plain runs, then rare-event sampling to account for the rare causes.
 #include <algorithm>
 #include <chrono>
 
 #include "engine/base/deadline.hpp"
-#include "studies/copies/copies.hpp"
 #include "studies/effort.hpp"
-#include "studies/seldom.hpp"
+#include "studies/rare_events/branch_summary.hpp"
+#include "studies/rare_events/branches.hpp"
 #include "studies/stopping.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kLongestPlain_s = 5.0;  // effort, where no number of runs is given
+constexpr double kLongestPlain_s = 5.0;   // effort, where no number of runs is given
+constexpr double kShortestCheck_s = 1.0;  // effort that a check of plain runs may always take
 
 class ExperimentRun {
  public:
@@ -27,68 +28,73 @@ class ExperimentRun {
     outcome_.warm_up = prepare(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
+    outcome_.owes_check = samples_rare_events(campaign_.sampling) && campaign_.branch_blocks == 0;
     if (campaign_.sampling == Sampling::as_needed ||
         campaign_.sampling == Sampling::plain_as_needed)
       return run_as_needed();
     if (campaign_.precision || campaign_.time_limit_s) return run_until_stopped();
     run_plain(campaign_.runs, [] { return false; });
-    if (!is_cut_short() && wants()) run_copies();
+    if (!is_cut_short() && samples_rare_events(campaign_.sampling)) add_branches();
   }
 
-  /// False: copies are of no use.
-  bool run_copies() {
+  /// Returns false if there is nothing to force, or the model does not allow it.
+  bool add_branches() {
     const Deadline deadline(campaign_.interrupted, time_left_s());
-    const auto plan =
-        plan_copies(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
+    plan_ = plan_branches(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
     if (deadline.cancelled()) {
       const bool by_time = deadline.struck() == Deadline::Struck::time;
       outcome_.stopped_by = by_time ? StoppedBy::time : StoppedBy::interrupt;
       return true;
     }
-    if (!plan) {
-      tell_of_copies({});
+    if (!plan_) {
+      outcome_.owes_check = outcome_.owes_check && !can_sample_rare_events(system_, campaign_);
+      report_branches({});
       return false;
     }
-    if (topology_ != nullptr)
-      outcome_.in_doubt = doubts(*topology_, system_, campaign_, outcome_.summary);
-    const auto merge = [&](const Summary& block, std::uint32_t) {
-      add_copies(outcome_, static_cast<const RunsSummary&>(block));
-      tell_of_copies(static_cast<const RunsSummary&>(block));
-    };
-    const bool is_open = campaign_.runs_with_copies == 0;
-    const StoppedBy stopped_by =
-        run_blocks(
-            blocks(0, is_open ? kMostRuns : campaign_.runs_with_copies),
-            [&] { return make_worker(system_, campaign_, outcome_.warm_up, plan); }, merge,
-            [&](std::uint64_t) {
-              return is_open && has_enough_copies(system_, campaign_, outcome_);
-            })
-            .stopped_by;
-    if (stopped_by != StoppedBy::precision || campaign_.precision) outcome_.stopped_by = stopped_by;
+    if (campaign_.branch_blocks > 0) {
+      run_branches(campaign_.branch_blocks * kRunsPerBlock, [] { return false; });
+    } else if (samples_rare_events(campaign_.sampling)) {
+      follow_stopping_rule();
+    } else {
+      const double longest_s = std::max(kShortestCheck_s, effort_s(system_, outcome_.summary));
+      run_branches(kMostRuns, [&] { return !is_check_open(outcome_, longest_s); });
+    }
     return true;
   }
 
  private:
   using Clock = std::chrono::steady_clock;
 
-  /// By a precision or a time limit. Copies are considered at the end of the pilot, and of the
-  /// runs.
+  void follow_stopping_rule() {
+    const StoppedBy of_plain_runs = outcome_.stopped_by;
+    NextRuns next = NextRuns::rare;
+    do {
+      const auto is_over = [&, kind = next] {
+        return (next = next_runs(system_, campaign_, outcome_)) != kind;
+      };
+      if (next == NextRuns::rare) {
+        run_branches(kMostRuns - outcome_.branch_blocks * kRunsPerBlock, is_over);
+      } else {
+        run_plain(campaign_.runs - outcome_.summary.runs, is_over);
+      }
+    } while (next != NextRuns::none && outcome_.stopped_by == StoppedBy::precision);
+    if (!campaign_.precision && !is_cut_short()) outcome_.stopped_by = of_plain_runs;
+  }
+
+  /// Runs until a precision or a time limit is reached.
   void run_until_stopped() {
-    const auto is_precise = [&] {
-      return campaign_.precision && precise_enough(system_, campaign_, outcome_.summary, topology_);
-    };
-    bool asked = false;
-    bool wanted = false;
-    run_plain(campaign_.runs, [&] {
-      if (is_precise()) return true;
-      if (asked || !is_pilot_over(system_, outcome_.summary)) return false;
-      asked = true;
-      return wanted = wants();
-    });
-    if (wanted && !run_copies()) run_plain(campaign_.runs - outcome_.summary.runs, is_precise);
-    if (!wanted && outcome_.stopped_by == StoppedBy::precision &&
-        wants_copies_for_losses(system_, campaign_, outcome_.summary))
-      run_copies();
+    const RunsSummary& summary = outcome_.summary;
+    if (samples_rare_events(campaign_.sampling)) {
+      run_plain(campaign_.runs, [&] {
+        return is_pilot_over(system_, summary) ||
+               (campaign_.precision && precise_enough(system_, campaign_, summary, topology_));
+      });
+      if (is_cut_short() || add_branches()) return;
+      outcome_.stopped_by = StoppedBy::precision;
+      if (is_precise(system_, campaign_, outcome_, topology_)) return;
+    }
+    run_plain(campaign_.runs - summary.runs,
+              [&] { return is_precise(system_, campaign_, outcome_, topology_); });
   }
 
   void run_as_needed() {
@@ -100,7 +106,7 @@ class ExperimentRun {
               [&] { return summary.runs < campaign_.runs && is_pilot_over(system_, summary); });
     if (is_cut_short()) return;
     if (!is_known()) outcome_.stopped_by = StoppedBy::runs;
-    if (wants() && run_copies()) return;
+    if (samples_rare_events(campaign_.sampling) && add_branches()) return;
     while (!is_cut_short() && !is_known()) {
       // Beyond `runs` only if the downtime will be known before the runs have taken long.
       const auto runs = static_cast<double>(summary.runs);
@@ -132,12 +138,24 @@ class ExperimentRun {
             .stopped_by;
   }
 
-  void tell_of_copies(const RunsSummary& block) const {
-    const std::uint64_t runs = outcome_.summary.runs;
-    const std::uint64_t with_copies = outcome_.copies ? outcome_.copies->runs : 0;
-    if (progress_) progress_({runs, runs, &outcome_.summary, &block, with_copies});
+  void run_branches(std::uint64_t runs, const std::function<bool()>& enough) {
+    const auto merge = [&](const Summary& block, std::uint32_t) {
+      merge_branch_block(outcome_, static_cast<const RunsSummary&>(block));
+      report_branches(static_cast<const RunsSummary&>(block));
+    };
+    outcome_.stopped_by =
+        run_blocks(
+            blocks(outcome_.branch_blocks * kRunsPerBlock, runs),
+            [&] { return make_worker(system_, campaign_, outcome_.warm_up, plan_); }, merge,
+            [&](std::uint64_t) { return enough(); })
+            .stopped_by;
   }
-  bool wants() const { return wants_copies(system_, campaign_, outcome_.summary, topology_); }
+
+  void report_branches(const RunsSummary& block) const {
+    const std::uint64_t runs = outcome_.summary.runs;
+    const std::uint64_t trunks = outcome_.branches ? outcome_.branches->runs : 0;
+    if (progress_) progress_({runs, runs, &outcome_.summary, &block, trunks});
+  }
   bool is_cut_short() const {
     return outcome_.stopped_by == StoppedBy::time || outcome_.stopped_by == StoppedBy::interrupt;
   }
@@ -155,6 +173,7 @@ class ExperimentRun {
   const Topology* topology_;
   const std::function<void(const Progress&)>& progress_;
   Outcome& outcome_;
+  std::shared_ptr<const BranchPlan> plan_;
   Clock::time_point begun_ = Clock::now();
 };
 
@@ -168,9 +187,9 @@ Outcome run_campaign(const System& system, const Campaign& campaign,
   return outcome;
 }
 
-void run_with_copies(const System& system, const Campaign& campaign, const Topology* topology,
-                     Outcome& outcome, const std::function<void(const Progress&)>& progress) {
-  ExperimentRun(system, campaign, topology, progress, outcome).run_copies();
+void add_branches(const System& system, const Campaign& campaign, const Topology* topology,
+                  Outcome& outcome, const std::function<void(const Progress&)>& progress) {
+  ExperimentRun(system, campaign, topology, progress, outcome).add_branches();
 }
 
 }  // namespace nines

@@ -5,6 +5,8 @@
 #include <map>
 #include <set>
 
+#include "studies/effort.hpp"
+#include "studies/rare_events/combine.hpp"
 #include "topologies/structure/structure.hpp"
 
 namespace nines {
@@ -20,6 +22,8 @@ constexpr double kOften = 100.0;
 /// about so much.
 constexpr double kMuch = 1.2;
 constexpr double kNearlyAll = 0.99;
+constexpr std::uint64_t kRunsWorthACheck = 1000;
+constexpr double kWorthACheck_s = 1.0;
 
 /// What a failure mode is expected to do in one run.
 struct ModeInRun {
@@ -202,6 +206,13 @@ class Expected {
   double run_s_;
 };
 
+/// Runs that have seen nothing report an upper limit alone, which nobody takes for precise.
+bool has_seen_harm(const RunsSummary& summary) {
+  return std::ranges::any_of(summary.services,
+                             [](const auto& s) { return s.down.x > 0 || s.unserved.x > 0; }) ||
+         std::ranges::any_of(summary.groups, [](const auto& g) { return g.losses.x > 0; });
+}
+
 std::size_t count_fallible(const Topology& topology) {
   return static_cast<std::size_t>(std::ranges::count_if(
       topology.components, [](const TopologyComponent& c) { return !c.failures().empty(); }));
@@ -249,7 +260,8 @@ void note_seldom_seen(const Topology& topology, const System& system, const Camp
   const Expected expected(topology, system, campaign, summary);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     ServiceEstimates& ours = estimates.services[s];
-    if (ours.none_seen || ours.runs_with_copies > 0) continue;
+    if (ours.none_seen || ours.runs_with_copies > 0 || ours.explained || !ours.seldom.empty())
+      continue;
     const std::optional<Structure> structure =
         small_structure(topology, system.services[s], fallible);
     if (!structure) continue;
@@ -274,33 +286,31 @@ void note_seldom_seen(const Topology& topology, const System& system, const Camp
   }
 }
 
-namespace {
-
-Estimates told_with_doubt(const Topology& topology, const System& system, const Campaign& campaign,
-                          const RunsSummary& summary) {
-  Estimates estimates = estimate(system, campaign, summary, Detail::means);
-  note_seldom_seen(topology, system, campaign, summary, estimates);
-  return estimates;
+void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
+                         const Outcome& outcome, Estimates& estimates) {
+  note_seldom_seen(topology, system, campaign, outcome.summary, estimates);
+  const bool is_cut_short = outcome.stopped_by == StoppedBy::interrupt || campaign.time_limit_s;
+  // The check would take many times as long as a few quick runs.
+  const bool is_quick =
+      outcome.summary.runs < kRunsWorthACheck && effort_s(system, outcome.summary) < kWorthACheck_s;
+  if (samples_rare_events(campaign.sampling) || campaign.questions.until_first_outage || is_quick ||
+      is_cut_short || !has_seen_harm(outcome.summary)) {
+    return;
+  }
+  Outcome checked = outcome;
+  add_branches(system, campaign, &topology, checked);
+  if (checked.branches) warn_of_undersampled(system, campaign, checked, estimates);
 }
-
-}  // namespace
 
 double runs_past_doubt(const Topology& topology, const System& system, const Campaign& campaign,
                        const RunsSummary& summary) {
+  Estimates estimates = estimate(system, campaign, summary, Detail::means);
+  note_seldom_seen(topology, system, campaign, summary, estimates);
   double runs = 0.0;
-  for (const ServiceEstimates& s : told_with_doubt(topology, system, campaign, summary).services) {
+  for (const ServiceEstimates& s : estimates.services) {
     runs = std::max(runs, runs_past_doubt(s, campaign.horizon_s));
   }
   return runs;
-}
-
-std::vector<bool> doubts(const Topology& topology, const System& system, const Campaign& campaign,
-                         const RunsSummary& summary) {
-  std::vector<bool> doubts;
-  for (const ServiceEstimates& s : told_with_doubt(topology, system, campaign, summary).services) {
-    doubts.push_back(is_too_narrow(s));
-  }
-  return doubts;
 }
 
 }  // namespace nines

@@ -12,21 +12,23 @@ namespace nines {
 std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
                                    std::size_t service);
 
-/// Holds the downtime of each service against what its minimal cut sets let expect. Where failures
-/// that should have come only a few times in all runs have too little part in what was seen, the
-/// interval is narrower than it ought to be: they are noted as `ServiceEstimates::seldom`, those
-/// that matter most first. Costs milliseconds; of large topologies only what fails alone or in
-/// pairs is looked at, or nothing.
+/// Compares the downtime of each service with what its minimal cut sets predict, unless rare-event
+/// sampling has checked it. Failures that all runs together expect only a few times, and that are
+/// short of their share, make the interval too narrow: they are added to
+/// `ServiceEstimates::seldom`. Takes milliseconds; in large topologies it looks only at single
+/// failures and pairs, or nothing.
 void note_seldom_seen(const Topology& topology, const System& system, const Campaign& campaign,
                       const RunsSummary& summary, Estimates& estimates);
+
+/// Does the same. If the campaign has no rare-event sampling, it then checks the rare causes with a
+/// short one of its own, and warns of them without changing a figure. A few quick runs get no
+/// check.
+void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
+                         const Outcome& outcome, Estimates& estimates);
 
 /// About how many runs it takes until no service has an interval that is too narrow; 0: none has
 /// one now.
 double runs_past_doubt(const Topology& topology, const System& system, const Campaign& campaign,
                        const RunsSummary& summary);
-
-/// By service: whether it has one.
-std::vector<bool> doubts(const Topology& topology, const System& system, const Campaign& campaign,
-                         const RunsSummary& summary);
 
 }  // namespace nines

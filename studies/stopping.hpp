@@ -1,13 +1,13 @@
-// Stopping: when runs are enough, and when runs with copies take over. To be asked at the block
-// counts of `next_look` only. `topology` tells what the runs may have missed; null: that is not
-// looked at.
+// Stopping rules: when the runs are enough, and which kind of runs comes next. Ask them only at the
+// block counts of `next_look`, so that results do not depend on the number of threads. `topology`
+// lets the cut sets show what plain runs may have missed; it may be null.
 #pragma once
 
 #include "studies/estimates.hpp"
 
 namespace nines {
 
-inline constexpr std::uint64_t kPilotRuns = 10'000;  ///< plain runs before any copy
+inline constexpr std::uint64_t kPilotRuns = 10'000;  ///< plain runs before rare-event sampling
 
 /// Half the width of an interval, as a share of its value; infinite for a value of 0.
 double relative_half_width(const Estimate& e);
@@ -30,16 +30,22 @@ bool is_of_losses(const std::string& measure);
 /// Whether a group may lose writes or all data, and the runs have seen too few such losses.
 bool has_rare_losses(const System& system, const RunsSummary& summary);
 
-/// Whether so many plain runs decide about copies: `kPilotRuns`, or fewer that have taken long.
+/// Whether the plain runs are enough for rare-event sampling to begin: `kPilotRuns`, or fewer that
+/// have taken long.
 bool is_pilot_over(const System& system, const RunsSummary& summary);
-/// Whether the campaign allows copies, and they may tell what the plain runs leave in doubt.
-bool wants_copies(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                  const Topology* topology);
-/// The same of runs that have reached their precision: small losses may hide rare large ones.
-bool wants_copies_for_losses(const System& system, const Campaign& campaign,
-                             const RunsSummary& summary);
-/// Whether the precision of the campaign is reached. Without a precision or a time limit: whether
-/// downtime and losses are known, or some seconds of effort are spent.
-bool has_enough_copies(const System& system, const Campaign& campaign, const Outcome& outcome);
+
+/// Whether the result has reached the precision of the campaign, with all that its intervals allow
+/// for.
+bool is_precise(const System& system, const Campaign& campaign, const Outcome& outcome,
+                const Topology* topology);
+
+/// Whether the check of the rare causes needs more branches and may still take time for them.
+bool is_check_open(const Outcome& outcome, double longest_s = 60.0);
+
+enum class NextRuns : unsigned char { none, plain, rare };
+/// Decides how an outcome with branches goes on. The rare causes are always checked first. With a
+/// precision or a time limit, the more efficient estimator then continues. Otherwise rare-event
+/// sampling continues until downtime and losses are known, or for a few seconds.
+NextRuns next_runs(const System& system, const Campaign& campaign, const Outcome& outcome);
 
 }  // namespace nines

@@ -47,7 +47,14 @@ if(NINES_GUI)  # some of its scripts drive the window
   add_test(NAME varied COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/varied.py $<TARGET_FILE:nines>)
   set_tests_properties(varied PROPERTIES LABELS reference TIMEOUT 900 COST 300 PROCESSORS 2)
 endif()
-# Chooses those topologies.
+# Confidence intervals of generated topologies, against the exact solver.
+foreach(grammar mechanisms combinations)
+  add_test(NAME coverage.${grammar} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/coverage/coverage.py
+    $<TARGET_FILE:nines> ${CMAKE_CURRENT_SOURCE_DIR}/coverage/${grammar}.rules)
+  set_tests_properties(coverage.${grammar} PROPERTIES LABELS reference TIMEOUT 3600 COST 90
+    PROCESSORS 2)
+endforeach()
+# Chooses the recorded topologies.
 add_executable(nines_choose figures/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_quick)
 
@@ -107,8 +114,8 @@ nines_test(topologies_tests AT_ONCE LABEL topologies
     topologies/text_test.cpp topologies/warnings_test.cpp topologies/what_if_test.cpp typing.cpp
   LIBRARIES nines_topologies)
 nines_test(tidy_tests LABEL tidy SOURCES tidy/floors_test.cpp)
-nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studies/compare_test.cpp studies/copies_designs_test.cpp studies/copies_mechanisms_test.cpp studies/copies_test.cpp studies/campaign_test.cpp studies/fit_table_test.cpp studies/fit_test.cpp studies/hardy_test.cpp
-    studies/seldom_test.cpp studies/stopping_test.cpp
+nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studies/compare_test.cpp studies/rare_events_designs_test.cpp studies/rare_events_mechanisms_test.cpp studies/rare_events_test.cpp studies/campaign_test.cpp studies/fit_table_test.cpp studies/fit_test.cpp studies/hardy_test.cpp
+    studies/random_sources_test.cpp studies/rare_causes_test.cpp studies/seldom_test.cpp studies/stopping_test.cpp
     studies/decision_test.cpp studies/money_test.cpp
   LIBRARIES nines_cli nines_library nines_reference)
 add_dependencies(studies_tests nines)

@@ -1,6 +1,7 @@
 // Hashes that are the same on every machine and in every build: names of streams, inputs, runs.
 #pragma once
 
+#include <bit>
 #include <cstdint>
 #include <string_view>
 
@@ -15,6 +16,11 @@ constexpr std::uint64_t mix(std::uint64_t x) {
 }
 
 constexpr std::uint64_t mix(std::uint64_t a, std::uint64_t b) { return mix(mix(a) ^ b); }
+
+/// Returns the top 52 bits k as the double (k + 1/2) / 2^52: never 0, never 1, and exact.
+constexpr double unit_of(std::uint64_t bits) {
+  return std::bit_cast<double>((bits >> 12) | 0x3FF0000000000000ULL) - 0x1.fffffffffffffp-1;
+}
 
 /// FNV-1a (Fowler, Noll, Vo) over the bytes, then mixed.
 constexpr std::uint64_t stable_hash(std::string_view text) {

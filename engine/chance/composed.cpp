@@ -22,6 +22,8 @@ class Like : public Law {
   }
   double tail_integral(double t_s) const override { return like_->tail_integral(t_s); }
   double residual(double age_s, double u) const override { return like_->residual(age_s, u); }
+  double far_tail_s() const override { return like_->far_tail_s(); }
+  bool has_density() const override { return false; }
 
  protected:
   explicit Like(LawPtr like) : like_(std::move(like)) {}
@@ -40,11 +42,9 @@ class ByHours final : public Like {
   double cv() const override { return like().cv(); }
   double draw(double u) const override { return like().draw(u); }
   bool goes_by_the_clock() const override { return true; }
-  double draw_at(double now_s, double u) const override {
-    const double minute = std::floor(now_s / 60.0);
-    const auto at =
-        static_cast<std::size_t>(std::fmod(minute, static_cast<double>(of_minute_.size())));
-    return parts_[of_minute_[at]].law->draw_at(now_s, u);
+  double draw_at(double now_s, double u) const override { return at(now_s).draw_at(now_s, u); }
+  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const override {
+    return at(now_s).draw_for_tail(now_s, key, from);
   }
   std::string text() const override {
     std::string text = "hours(";
@@ -55,6 +55,11 @@ class ByHours final : public Like {
   }
 
  private:
+  const Law& at(double now_s) const {
+    const double minute =
+        std::fmod(std::floor(now_s / 60.0), static_cast<double>(of_minute_.size()));
+    return *parts_[of_minute_[static_cast<std::size_t>(minute)]].law;
+  }
   static LawPtr mixed(const std::vector<HoursPart>& parts,
                       const std::vector<std::uint8_t>& of_minute) {
     std::vector<MixturePart> mix;
@@ -85,6 +90,9 @@ class UntilNext final : public Like {
   double draw_at(double now_s, double /*u*/) const override {
     const double since_s = std::fmod(now_s - first_s_ + every_s_, every_s_);
     return since_s < lasts_s_ ? 0.0 : every_s_ - since_s;
+  }
+  TailDraw draw_for_tail(double now_s, std::uint64_t, DrawFrom) const override {
+    return {draw_at(now_s, 0.5), 1.0};
   }
   bool goes_by_the_clock() const override { return true; }
   std::string text() const override {
@@ -129,6 +137,23 @@ class Sum final : public Like {
     return std::any_of(parts_.begin(), parts_.end(),
                        [](const LawPtr& part) { return part->goes_by_the_clock(); });
   }
+  /// The proposal takes one part, chosen evenly, from that part's own tail proposal.
+  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const override {
+    const std::size_t chosen = mix(key, parts_.size() + 1) % parts_.size();
+    TailDraw sum{0.0, 0.0};
+    for (std::size_t i = 0; i < parts_.size(); ++i) {
+      const TailDraw part = parts_[i]->draw_for_tail(now_s + sum.value_s, mix(key, i + 1),
+                                                     i == chosen ? from : DrawFrom::law);
+      sum.value_s += part.value_s;
+      sum.proposal_ratio += part.proposal_ratio / static_cast<double>(parts_.size());
+    }
+    return sum;
+  }
+  double far_tail_s() const override {
+    double sum_s = 0.0;
+    for (const LawPtr& part : parts_) sum_s += part->far_tail_s();
+    return sum_s;
+  }
   std::string text() const override {
     std::string text = "sum(";
     for (const LawPtr& part : parts_) text += (text.back() == '(' ? "" : " ") + part->text();
@@ -141,7 +166,7 @@ class Sum final : public Like {
     std::uint64_t own = std::bit_cast<std::uint64_t>(u);
     for (const LawPtr& part : parts) {
       own = mix(own, 1);
-      const double unit = (static_cast<double>(own >> 12U) + 0.5) * 0x1p-52;
+      const double unit = unit_of(own);
       sum_s += at ? part->draw_at(now_s + sum_s, unit) : part->draw(unit);
     }
     return sum_s;

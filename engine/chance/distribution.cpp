@@ -14,6 +14,7 @@
 #include <boost/math/tools/toms748_solve.hpp>
 
 #include "engine/base/check.hpp"
+#include "engine/base/hash.hpp"
 #include "engine/chance/arithmetic.hpp"
 
 namespace nines {
@@ -218,6 +219,7 @@ class Deterministic final : public Law {
   }
   double residual(double age, double) const override { return std::max(0.0, value_s_ - age); }
   double equilibrium(double u) const override { return u * value_s_; }
+  TailDraw draw_for_tail(double, std::uint64_t, DrawFrom) const override { return {mean(), 1.0}; }
   std::string text() const override { return fmt::format("deterministic({}s)", value_s_); }
 
  private:
@@ -359,6 +361,12 @@ class Shifted final : public Law {
     return by_s_ + law_->draw_at(now + by_s_, u);
   }
   bool goes_by_the_clock() const override { return law_->goes_by_the_clock(); }
+  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const override {
+    const TailDraw inner = law_->draw_for_tail(now_s + by_s_, key, from);
+    return {by_s_ + inner.value_s, inner.proposal_ratio};
+  }
+  double far_tail_s() const override { return by_s_ + law_->far_tail_s(); }
+  bool has_density() const override { return law_->has_density(); }
   void draw_many(double* u, std::size_t count, const Lanes& lanes) const override {
     law_->draw_many(u, count, lanes);
     for (std::size_t i = 0; i < count; ++i) u[i] = by_s_ + u[i];
@@ -441,7 +449,15 @@ class AtMost final : public Law {
 
 class Mixture final : public Law {
  public:
-  explicit Mixture(std::vector<MixturePart> parts) : parts_(std::move(parts)) {}
+  explicit Mixture(std::vector<MixturePart> parts) : parts_(std::move(parts)) {
+    // Half of the tail proposal is even, and half follows each part's contribution to the mean.
+    const auto finite_mean = [](const Law& law) { return std::clamp(law.mean(), 1e-9, 1e9); };
+    const double total = sum(finite_mean);
+    for (const MixturePart& part : parts_) {
+      proposal_.push_back(0.5 / static_cast<double>(parts_.size()) +
+                          0.5 * part.weight * finite_mean(*part.law) / total);
+    }
+  }
   std::optional<std::vector<ErlangPart>> erlang_parts() const override {
     std::vector<ErlangPart> all;
     for (const MixturePart& part : parts_) {
@@ -501,6 +517,25 @@ class Mixture final : public Law {
     return std::any_of(parts_.begin(), parts_.end(),
                        [](const MixturePart& part) { return part.law->goes_by_the_clock(); });
   }
+  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const override {
+    double left = unit_of(mix(key, 1));
+    std::size_t i = 0;
+    for (; i + 1 < parts_.size(); ++i) {
+      left -= from == DrawFrom::law ? parts_[i].weight : proposal_[i];
+      if (left < 0) break;
+    }
+    const TailDraw inner = parts_[i].law->draw_for_tail(now_s, mix(key, 2), from);
+    return {inner.value_s, inner.proposal_ratio * proposal_[i] / parts_[i].weight};
+  }
+  double far_tail_s() const override {
+    double longest_s = 0.0;
+    for (const MixturePart& part : parts_) longest_s = std::max(longest_s, part.law->far_tail_s());
+    return longest_s;
+  }
+  bool has_density() const override {
+    return std::all_of(parts_.begin(), parts_.end(),
+                       [](const MixturePart& part) { return part.law->has_density(); });
+  }
   double residual(double age, double u) const override {
     const double alive = complement(age);
     if (!(alive > kTiniest)) return parts_.back().law->residual(age, u);
@@ -543,6 +578,7 @@ class Mixture final : public Law {
   }
   static double within_unit(double u) { return std::clamp(u, 0x1p-60, 1.0 - 0x1p-53); }
   std::vector<MixturePart> parts_;
+  std::vector<double> proposal_;  ///< by part: its probability in the tail proposal
 };
 
 class Never final : public Law {
@@ -556,12 +592,31 @@ class Never final : public Law {
   double residual(double, double) const override { return kInfinity; }
   double equilibrium(double) const override { return kInfinity; }
   std::optional<double> memoryless_rate() const override { return 0.0; }
+  bool has_density() const override { return true; }
   std::string text() const override { return "never"; }
 };
 
 bool positive_and_finite(double x) { return x > 0 && std::isfinite(x); }
 
+constexpr double kDeepTailShare = 0.3;  // of the tail proposal: the part with u = v^7
+
 }  // namespace
+
+double tail_proposal_density(double u) {
+  return (1.0 - kDeepTailShare) * 0.5 / std::sqrt(u) +
+         kDeepTailShare / 7.0 * arithmetic::exp(-6.0 / 7.0 * arithmetic::log(u));
+}
+
+double draw_tail_probability(std::uint64_t key) {
+  const double v = unit_of(mix(key, 1));
+  const double square = v * v;
+  return unit_of(mix(key, 2)) < kDeepTailShare ? square * square * square * v : square;
+}
+
+TailDraw Law::draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const {
+  const double u = from == DrawFrom::law ? unit_of(mix(key, 1)) : draw_tail_probability(key);
+  return {draw_at(now_s, u), tail_proposal_density(u)};
+}
 
 void Law::draw_many(double* u_to_s, std::size_t count, const Lanes&) const {
   for (std::size_t i = 0; i < count; ++i) u_to_s[i] = draw(u_to_s[i]);

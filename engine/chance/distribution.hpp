@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,20 @@
 #include "engine/chance/lanes.hpp"
 
 namespace nines {
+
+/// The two distributions that `Law::draw_for_tail` draws from.
+enum class DrawFrom : std::uint8_t { law, tail_proposal };
+
+struct TailDraw {
+  double value_s = 0.0;
+  double proposal_ratio = 1.0;  ///< density of the tail proposal over that of the law, at this draw
+};
+
+/// The tail proposal of a simple law, as a density of the probability u = P(X > value). It is a
+/// mixture of u = v^2 and u = v^7 for uniform v, so one draw in 25 lies beyond u = 1e-6.
+double tail_proposal_density(double u);
+/// Draws u from that density.
+double draw_tail_probability(std::uint64_t key);
 
 /// A law of a non-negative time. Immutable; shared by all threads.
 ///
@@ -57,6 +72,14 @@ class Law {
   /// The remaining life seen at a random instant of an endless renewal process: density
   /// P(X > t) / mean (Cox, "Renewal Theory", 1962, section 5.2).
   virtual double equilibrium(double u) const;
+
+  /// Draws for importance sampling, from random numbers that `key` determines. The tail proposal
+  /// favours long times, and the rare parts of a mixture.
+  virtual TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawFrom from) const;
+  /// Returns a time that hardly any draw exceeds, even from the rarest part of a mixture.
+  virtual double far_tail_s() const { return quantile_of_complement(1e-9); }
+  /// False if some single value has a positive probability, as in a constant or a table of samples.
+  virtual bool has_density() const { return cv() > 0; }
 
   /// The rate, per second, if the law has no memory: exponential, and `never` with rate 0.
   virtual std::optional<double> memoryless_rate() const { return std::nullopt; }

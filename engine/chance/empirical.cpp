@@ -39,6 +39,7 @@ class Empirical final : public Law {
     const auto from = first_above(age);
     return from == sorted_.end() ? 0.0 : pick(from, 1.0 - u) - age;
   }
+  bool has_density() const override { return false; }
   std::string text() const override {
     std::string values;
     for (const double x : sorted_) {

@@ -40,11 +40,6 @@ inline Block<Vector> philox_lanes(Block<Vector> c, std::uint64_t seed) {
   return c;
 }
 
-/// 52 random bits k as the double (k + 1/2) / 2^52: never 0, never 1, and exact.
-inline double unit_of(std::uint64_t bits) {
-  return std::bit_cast<double>((bits >> 12) | 0x3FF0000000000000ULL) - 0x1.fffffffffffffp-1;
-}
-
 template <class Vector>
 inline void store_units(const Block<Vector>& c, double* unit0, double* unit1) {
   join(c.word0, c.word1).store_unit(unit0);

@@ -1,4 +1,5 @@
 #include "engine/chance/random.hpp"
+#include "engine/base/hash.hpp"
 
 #include <Random123/philox.h>
 

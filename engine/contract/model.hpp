@@ -17,6 +17,7 @@
 
 #include "engine/base/ids.hpp"
 #include "engine/chance/distribution.hpp"
+#include "engine/contract/random_sources.hpp"
 #include "engine/contract/state.hpp"
 
 namespace nines {
@@ -169,6 +170,8 @@ class Reaction {
   /// Called once at the start of a run with Wake::By::begin, then whenever something that it
   /// watches has changed. Within one instant wakes come first in, first out, until none is left.
   virtual void wake(Context&, Wake) const = 0;
+  /// Lists every random time, choice and trigger of `wake`. A test holds each mechanism to it.
+  virtual void declare(RandomSources&) const {}
 };
 
 /// Whether a failure takes its component down, or leaves it up (degraded).

@@ -66,7 +66,6 @@ struct State {
   // Who the run is.
   std::uint32_t run = 0;
   std::uint64_t branch = 0;  ///< 0 is the trunk; enters every address
-  double weight = 1.0;
   double now_s = 0.0;
 
   // The discrete part.

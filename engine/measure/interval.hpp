@@ -25,6 +25,10 @@ Estimate map_falling(const Estimate& e, Function f) {
   return {f(e.value), f(e.high), f(e.low)};
 }
 
+inline Estimate scaled(const Estimate& e, double factor) {
+  return map_rising(e, [factor](double x) { return x * factor; });
+}
+
 /// Sums over runs of a pair of quantities (x, y), with what a variance and a covariance need. Runs
 /// in which both are 0 need not be added: `runs` is given where it matters.
 struct PairSums {

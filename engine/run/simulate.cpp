@@ -194,9 +194,13 @@ void Simulator::refill(std::uint32_t mode, std::uint32_t phase) {
 }
 
 double Simulator::repair_s(std::uint32_t mode) {
-  const Law& law = *laws_[index(modes_[mode].law[1])];
-  if (!law.goes_by_the_clock()) return span_s(mode, 2 * state_.slots[mode].ordinal + 1);
-  return law.draw_at(state_.now_s, slot_unit(model_, options_.seed, state_, SlotId(mode)));
+  const LawId id = modes_[mode].law[1];
+  const Law& law = *laws_[index(id)];
+  const double drawn_s =
+      law.goes_by_the_clock()
+          ? law.draw_at(state_.now_s, slot_unit(model_, options_.seed, state_, SlotId(mode)))
+          : span_s(mode, 2 * state_.slots[mode].ordinal + 1);
+  return hooked_s(SlotId(mode), id, drawn_s);
 }
 
 double Simulator::life_s(std::uint32_t mode) {
@@ -207,8 +211,9 @@ double Simulator::life_s(std::uint32_t mode) {
 }
 
 double Simulator::timer_draw(SlotId slot) {
-  const Slot& s = state_.slots[index(slot)];
-  return laws_[index(s.law)]->draw_at(state_.now_s, slot_unit(model_, options_.seed, state_, slot));
+  const LawId law = state_.slots[index(slot)].law;
+  const double unit = slot_unit(model_, options_.seed, state_, slot);
+  return hooked_s(slot, law, laws_[index(law)]->draw_at(state_.now_s, unit));
 }
 
 // ---- Slots -----------------------------------------------------------------------------------
@@ -519,7 +524,6 @@ void Simulator::reset(std::uint32_t run) {
   const State& initial = model_.initial;
   state_.run = run;
   state_.branch = initial.branch;
-  state_.weight = initial.weight;
   state_.now_s = initial.now_s;
   std::fill(state_.failed.begin(), state_.failed.end(), std::uint8_t{0});
   std::fill(state_.down.begin(), state_.down.end(), std::uint16_t{0});
@@ -649,6 +653,8 @@ bool Simulator::step(double until_s) {
   state_.now_s = t;
   do {
     const SlotId slot = calendar_.slot();
+    if (hook_ != nullptr) [[unlikely]]
+      hook_->event_begins(t, slot);
     fire(slot);
     if (++at_instant_ > kMostEventsAtOneInstant) endless(model_.slot_name(slot));
   } while (calendar_.time() == t);

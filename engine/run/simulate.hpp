@@ -15,6 +15,7 @@
 #include "engine/measure/observer.hpp"
 #include "engine/run/addresses.hpp"
 #include "engine/run/calendar.hpp"
+#include "engine/run/draw_hook.hpp"
 #include "engine/run/memo.hpp"
 
 namespace nines {
@@ -61,13 +62,12 @@ class Simulator final : public Context {
   /// what is pending stays as it was drawn there. Costs little, so that many short looks at what
   /// may follow are worth it.
   void copy_from(const Simulator& other, std::uint64_t branch);
-  /// Gives a life or a repair that is under way another end: after so much more of its time.
-  void end_after(ModeId mode, double left_s);
-  /// From now on this share of the choices that have unlikely outcomes takes one of those. The
-  /// weight of the state makes up for it.
-  void favour_unlikely(double share) { favoured_ = share; }
-  /// Number of such choices while any were favoured.
-  std::uint64_t unlikely_choices() const { return unlikely_choices_; }
+  /// Makes all later draws in that branch of the random streams. Only after `copy_from`.
+  void set_branch(std::uint64_t branch) { state_.branch = branch; }
+  /// Makes a pending life, repair or timer end after `left_s` more of its own time.
+  void end_after(SlotId slot, double left_s);
+  /// Null removes the hook.
+  void set_hook(DrawHook* hook) { hook_ = hook; }
   /// Lets every event before `until_s` happen, then stands at `until_s`. False if an observer has
   /// asked to stop, or `cancelled` became true: then the run stands at the instant of that.
   bool advance(double until_s, const std::atomic<bool>* cancelled = nullptr);
@@ -186,6 +186,12 @@ class Simulator final : public Context {
   void fill_first_draws();
   double reaction_unit();
   double timer_draw(SlotId slot);
+  double amount_draw(LawId law);
+  double hooked_s(SlotId slot, LawId law, double drawn_s) {
+    if (hook_ == nullptr) [[likely]]
+      return drawn_s;
+    return hook_->duration_s({state_.now_s, chain_.origin, slot}, law, drawn_s);
+  }
   void refill_alone(std::uint32_t mode, std::uint32_t phase);
   void start_timer(TimerId timer, LawId law, std::optional<double> unit);
   double repair_s(std::uint32_t mode);  ///< duration of a repair that begins now
@@ -239,9 +245,7 @@ class Simulator final : public Context {
   std::uint64_t events_ = 0;
   std::uint64_t woken_ = 0;
   int at_instant_ = 0;
-  double favoured_ = 0.0;
-  std::uint64_t unlikely_choices_ = 0;
-  std::vector<double> favoured_weights_;
+  DrawHook* hook_ = nullptr;
 
   // Tables for the loop, made from the model.
   std::vector<ModeRow> modes_;

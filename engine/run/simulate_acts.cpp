@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <numeric>
 
 #include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
@@ -162,27 +161,19 @@ void Simulator::set(CellId id, int value) {
 }
 
 std::size_t Simulator::choose(std::span<const double> weights) {
-  if (favoured_ == 0) return pick(weights, reaction_unit());
-  constexpr double kUnlikely = 0.05;
-  const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
-  const auto is_unlikely = [&](double weight) { return weight > 0 && weight < kUnlikely * all; };
-  const auto unlikely =
-      static_cast<double>(std::count_if(weights.begin(), weights.end(), is_unlikely));
-  if (unlikely == 0) return pick(weights, reaction_unit());
-  ++unlikely_choices_;
-  favoured_weights_.clear();
-  for (const double weight : weights) {
-    favoured_weights_.push_back(
-        std::lerp(weight, is_unlikely(weight) ? all / unlikely : 0.0, favoured_));
-  }
-  const std::size_t chosen = pick(favoured_weights_, reaction_unit());
-  state_.weight *= weights[chosen] / favoured_weights_[chosen];
-  return chosen;
+  const std::size_t drawn = pick(weights, reaction_unit());
+  if (hook_ == nullptr) return drawn;
+  return hook_->choice({state_.now_s, chain_.origin}, reacting_, weights, drawn);
+}
+
+/// Draws a value that starts no slot: an amount, or the window of a fluid.
+double Simulator::amount_draw(LawId law) {
+  return hooked_s(kNone<SlotId>, law, laws_[index(law)]->draw(reaction_unit()));
 }
 
 void Simulator::earn(MeasureId measure, Amount amount) {
   double value = amount.factor;
-  if (amount.law != kNone<LawId>) value *= laws_[index(amount.law)]->draw(reaction_unit());
+  if (amount.law != kNone<LawId>) value *= amount_draw(amount.law);
   if (amount.fluid != kNone<FluidId>) value *= held(amount.fluid);
   for (Observer* observer : observers_) observer->earned(moment(), measure, value);
 }
@@ -199,7 +190,7 @@ double Simulator::held(FluidId id) {
   if (row.window == kNone<LawId>) {
     return level_at(state_.fluids[index(id)], row, state_.now_s);
   }
-  return held_within(state_, id, row, laws_[index(row.window)]->draw(reaction_unit()));
+  return held_within(state_, id, row, amount_draw(row.window));
 }
 
 void Simulator::refresh_crossings(FluidId id) {
@@ -315,13 +306,13 @@ void Simulator::copy_from(const Simulator& other, std::uint64_t branch) {
   std::fill(ready_.begin(), ready_.end(), Ready{});
 }
 
-void Simulator::end_after(ModeId mode, double left_s) {
-  Slot& span = state_.slots[index(mode)];
-  const double speed = state_.speeds[index(mode)];
-  CHECK(span.pending(), "{} waits for nothing", model_.modes[index(mode)].name);
+void Simulator::end_after(SlotId slot, double left_s) {
+  Slot& span = state_.slots[index(slot)];
+  const double speed = state_.speeds[index(slot)];
+  CHECK(span.pending() && span.law != kCrossing, "{} waits for no time", model_.slot_name(slot));
   move_to(span, speed, state_.now_s);
   span.left_s = left_s;
-  calendar_.set(SlotId(static_cast<std::uint32_t>(mode)), fire_time(span, speed));
+  calendar_.set(slot, fire_time(span, speed));
 }
 
 }  // namespace nines

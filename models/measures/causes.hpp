@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -32,6 +33,17 @@ class Causes {
     if (!is_set(cause)) return each(cause, 1.0);
     const std::vector<std::uint32_t>& slots = sets_[cause - kFirstSet];
     for (const std::uint32_t slot : slots) each(slot, 1.0 / static_cast<double>(slots.size()));
+  }
+  /// Turns amounts by cause into amounts by the slot of the root fault.
+  std::map<std::uint32_t, double> by_root_fault(
+      const std::map<std::uint32_t, double>& by_cause) const {
+    std::map<std::uint32_t, double> by_slot;
+    for (const auto& [cause, amount] : by_cause) {
+      share_out(cause, [&, all = amount](std::uint32_t slot, double share) {
+        by_slot[slot] += share * all;
+      });
+    }
+    return by_slot;
   }
 
  private:

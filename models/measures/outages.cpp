@@ -243,19 +243,19 @@ std::uint32_t as_told(WorkState state) {
 
 /// Work on a group, such as a takeover by hand, ends an outage before the repair of what began it;
 /// else it ends with any repair of what the service needs, the first that is done.
-void OutageObserver::look_at_work(const Moment& moment, std::size_t service) {
-  Watch& watch = watches_[service];
+std::uint32_t awaited_work(const Model& model, const CompiledService& service, const Causes& causes,
+                           std::uint32_t cause, const Reading& reading) {
   std::uint32_t repair = 0;
   std::uint32_t other = 0;
   const auto began_by = [&](const auto& is_such) {
     bool any = false;
-    causes_.share_out(watch.cause, [&](std::uint32_t slot, double) { any = any || is_such(slot); });
+    causes.share_out(cause, [&](std::uint32_t slot, double) { any = any || is_such(slot); });
     return any;
   };
   // What began it is repaired by one, or is no failure mode: a script, a release.
-  bool for_crews = began_by([&](std::uint32_t slot) { return slot >= model_.modes.size(); });
-  for (const CompiledService::Attended& each : services_[service].attended) {
-    const std::uint32_t state = as_told(WorkState(moment.reading.cell(each.state)));
+  bool for_crews = began_by([&](std::uint32_t slot) { return slot >= model.modes.size(); });
+  for (const CompiledService::Attended& each : service.attended) {
+    const std::uint32_t state = as_told(WorkState(reading.cell(each.state)));
     if (state == 0) continue;
     std::uint32_t& furthest = each.repair == kNone<ModeId> ? other : repair;
     furthest = std::max(furthest, state);
@@ -263,7 +263,13 @@ void OutageObserver::look_at_work(const Moment& moment, std::size_t service) {
                   return slot == static_cast<std::uint32_t>(each.repair);
                 });
   }
-  const std::uint32_t work = other != 0 ? other : for_crews ? repair : 0;
+  return other != 0 ? other : for_crews ? repair : 0;
+}
+
+void OutageObserver::look_at_work(const Moment& moment, std::size_t service) {
+  Watch& watch = watches_[service];
+  const std::uint32_t work =
+      awaited_work(model_, services_[service], causes_, watch.cause, moment.reading);
   if (work == watch.work) return;
   if (watch.work != 0) watch.by_work[watch.work] += moment.t_s - watch.work_since_s;
   watch.work = work;
@@ -308,18 +314,6 @@ void OutageObserver::run_ends(const Moment& moment) {
   if (!services_.empty()) slow_.tell(Objective::rto, summary_->services.front().figures);
 }
 
-/// By slot what is told by cause.
-std::map<std::uint32_t, double> OutageObserver::shared_out(
-    const std::map<std::uint32_t, double>& by_cause) const {
-  std::map<std::uint32_t, double> by_slot;
-  for (const auto& [cause, amount] : by_cause) {
-    causes_.share_out(cause, [&, all = amount](std::uint32_t slot, double share) {
-      by_slot[slot] += share * all;
-    });
-  }
-  return by_slot;
-}
-
 void OutageObserver::close_load(double t_s, std::uint32_t i) {
   settle_load(t_s, i);
   const Load& load = loads_[i];
@@ -329,7 +323,7 @@ void OutageObserver::close_load(double t_s, std::uint32_t i) {
   sums.response.add(load.response_s, load.responded);
   if (load.degraded_s > 0) sums.degraded.add(load.degraded_s, 0.0);
   if (load.unserved > 0) sums.unserved.add(load.unserved, 0.0);
-  for (const auto& [cause, requests] : shared_out(load.unserved_by_cause)) {
+  for (const auto& [cause, requests] : causes_.by_root_fault(load.unserved_by_cause)) {
     sums.figures[kFailedByCause][cause].add(requests, load.unserved);
   }
   if (load.stale > 0) sums.stale.add(load.stale, 0.0);
@@ -397,7 +391,7 @@ void OutageObserver::judge_parts(std::size_t service, double until_s) {
 
 void OutageObserver::add_blame(const Watch& watch, ServiceSummary& sums) const {
   std::map<std::uint32_t, double> by_origin;
-  for (const auto& [cause, down_s] : shared_out(watch.by_cause)) {
+  for (const auto& [cause, down_s] : causes_.by_root_fault(watch.by_cause)) {
     if (!(down_s > 0)) continue;
     sums.by_cause[cause].add(down_s, watch.downtime_s);
     by_origin[model_.origin_of(SlotId(cause))] += down_s;

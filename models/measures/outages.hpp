@@ -67,6 +67,10 @@ inline constexpr const char* kPricedDowntime = "priced_downtime";
 
 /// Key of the part of the downtime in which a crew is waited for, by how far it is: `WorkState`.
 inline constexpr const char* kDownByWork = "downtime_by_work";
+/// Returns the `WorkState` of the crew that an outage with that cause waits for, or 0 if it waits
+/// for no crew.
+std::uint32_t awaited_work(const Model& model, const CompiledService& service, const Causes& causes,
+                           std::uint32_t cause, const Reading& reading);
 
 /// What the runs say of one service. Sums are over the runs in which it had an outage or served
 /// less than offered; the other runs earned 0 everywhere and are only counted, in RunsSummary.
@@ -254,7 +258,6 @@ class OutageObserver final : public Observer {
   void settle_load(double t_s, std::size_t service);
   void add_blame(const Watch& watch, ServiceSummary& sums) const;
   void add_outcomes(RunsSummary& all) const;
-  std::map<std::uint32_t, double> shared_out(const std::map<std::uint32_t, double>& by_cause) const;
   void close_load(double t_s, std::uint32_t service);
   void look_at_cause(const Moment&, std::size_t service);
   void look_at_work(const Moment&, std::size_t service);

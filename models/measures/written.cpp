@@ -6,8 +6,20 @@ namespace nines {
 
 void WrittenOverTime::begin(double t_s) {
   history_.clear();
+  ++runs_;
   doomed_per_s_ = 0.0;
   forget_doomed(t_s);
+}
+
+void WrittenOverTime::copy_from(const WrittenOverTime& other) {
+  history_.resize(runs_ == other.runs_ ? copied_ : 0);
+  history_.insert(history_.end(), other.history_.begin() + std::ssize(history_),
+                  other.history_.end());
+  copied_ = history_.empty() ? 0 : history_.size() - 1;  // `write` may replace the last entry
+  runs_ = other.runs_;
+  doomed_ = other.doomed_;
+  doomed_s_ = other.doomed_s_;
+  doomed_per_s_ = other.doomed_per_s_;
 }
 
 void WrittenOverTime::write(double t_s, double per_s) {

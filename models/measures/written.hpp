@@ -1,6 +1,7 @@
 // Written: the writes that a group has acknowledged over time, and how far back a loss reaches.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
 namespace nines {
@@ -9,6 +10,8 @@ class WrittenOverTime {
  public:
   /// Forgets all earlier writes.
   void begin(double t_s);
+  /// Becomes equal to `other`. Copies only what `other` has added since the last call with it.
+  void copy_from(const WrittenOverTime& other);
   /// Rate at which writes are acknowledged from now on.
   void write(double t_s, double per_s);
   /// Time from the oldest of the last `amount` writes to the last one.
@@ -26,6 +29,8 @@ class WrittenOverTime {
     double per_s;  ///< from then on
   };
   std::vector<Break> history_;
+  std::uint64_t runs_ = 0;  ///< calls of `begin`; in a copy, those of the original
+  std::size_t copied_ = 0;  ///< so many entries of `history_` are final in the original
   double doomed_ = 0.0;
   double doomed_s_ = 0.0;  ///< time up to which `doomed_` is counted
   double doomed_per_s_ = 0.0;

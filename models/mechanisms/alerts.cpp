@@ -78,6 +78,15 @@ class Rule final : public Reaction {
     take_samples(context, bad);
   }
 
+  void declare(RandomSources& sources) const override {
+    // These follow the clock. They are random only under --memoryless.
+    const Times& times = plan_.times;
+    sources.add_durations("alert delay",
+                          std::array{times.next_sample, times.next_slow_sample,
+                                     times.first_good_sample, times.sample_counts,
+                                     times.slow_sample_counts, times.next_evaluation, times.holds});
+  }
+
  private:
   /// Nothing comes back: its host or its rack is gone, or it hangs.
   bool is_slow(const Reading& r) const {
@@ -170,6 +179,15 @@ class Notices final : public Reaction {
       context.set(plan_.since, 0);
       context.start(plan_.first, plan_.wait);
     }
+  }
+
+  void declare(RandomSources& sources) const override {
+    sources.add_durations("alert delay", std::array{plan_.wait, plan_.interval});
+    sources.add_chance({"ignored alert", plan_.ignored,
+                        std::vector(static_cast<std::size_t>(std::min(plan_.repeats_after, 1000)),
+                                    plan_.interval)});
+    if (plan_.alarms != kNone<TimerId>)
+      sources.triggers.push_back({plan_.alarms, plan_.next_alarm});
   }
 
  private:

@@ -36,6 +36,8 @@ class Conflicts final : public Reaction {
     if (c.inflow(plan_.apart) != written) c.flow(plan_.apart, written);
   }
 
+  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
+
  private:
   std::size_t count() const { return plan_.members.size(); }
   bool took(const Reading& r, std::size_t m) const { return r.cell(plan_.members[m].took) != 0; }

@@ -48,6 +48,8 @@ class RandomCrew final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override { sources.picks_at_random = true; }
+
  private:
   void begin_nth(Context& context, std::size_t nth) const {
     for (const Job& job : jobs_) {
@@ -90,6 +92,8 @@ class SharedCrew final : public Reaction {
       if (context.cell(other.state) != kIdle) context.repair_speed(other.mode, speed);
     }
   }
+
+  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
 
  private:
   std::vector<Job> jobs_;
@@ -153,6 +157,7 @@ void add_stock(const std::string& stream, const Settings& crew, int jobs, Queuei
   if (!crew.has("spares")) return;
   const int spares = static_cast<int>(crew.number("spares"));
   plan.parts = model.cell({stream + "/spares", 0, spares + jobs, spares});
+  plan.spares = spares;
   plan.resupply = model.law(crew.law("resupply"));
   for (int i = 0; i < spares + jobs; ++i) {
     plan.orders.push_back(model.timer(stream + "/order " + std::to_string(i + 1),

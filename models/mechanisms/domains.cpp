@@ -13,6 +13,8 @@ class RestartWithPower final : public Reaction {
     if (why.by == Wake::By::signal && context.value(powered_)) context.restart(component_);
   }
 
+  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
+
  private:
   ComponentId component_;
   SignalId powered_;
@@ -26,6 +28,11 @@ class Strike final : public Reaction {
     if (why.by != Wake::By::mode || !context.failed(shock_) || !context.up(component_)) return;
     const double odds[] = {probability_, 1.0 - probability_};
     if (probability_ >= 1.0 || context.choose(odds) == 0) context.fail(struck_);
+  }
+
+  void declare(RandomSources& sources) const override {
+    // Also a certain strike: it tells how long the shock lasts.
+    sources.chances.push_back({"strike", probability_, {}, {struck_}, shock_});
   }
 
  private:

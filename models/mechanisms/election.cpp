@@ -45,6 +45,17 @@ class Election final : public Reaction {
     context.set(plan_.votes, none ? 0 : 1);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.picks_at_random = true;
+    sources.add_durations("election", std::array{plan_.steps_down, plan_.handover, plan_.takes});
+    if (plan_.takes != kNone<LawId>) return;
+    sources.add_durations("election", std::array{plan_.silence, plan_.silence_again, plan_.waited});
+    sources.add_durations("election", plan_.wins);
+    sources.add_durations("election", plan_.splits);
+    for (const double probability : plan_.split_probability)
+      sources.add_chance({"split vote", probability, {plan_.silence_again}});
+  }
+
  private:
   using Member = ElectionPlan::Member;
   enum Stage : int { kQuiet, kSilence, kWins, kSplits, kHandover };

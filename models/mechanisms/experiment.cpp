@@ -70,6 +70,14 @@ class OnPurpose final : public Reaction {
     context.earn(plan_.failed, {});
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.picks_at_random = true;
+    sources.add_duration("length", plan_.lasts);
+    RandomSources::Trigger trigger{plan_.begins, plan_.every};
+    for (const Member& member : plan_.members) trigger.fails.push_back(member.mode);
+    sources.triggers.push_back(std::move(trigger));
+  }
+
  private:
   void begin(Context& context) const {
     std::vector<ModeId> there;

@@ -29,6 +29,13 @@ class Holders final : public Reaction {
     let_flow(c);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("resync", plan_.copy);
+    sources.add_duration("backup interval", plan_.backup_every);
+    sources.add_duration("restore", plan_.restore);
+    sources.add_duration("recovery", plan_.recovery);
+  }
+
  private:
   using Set = std::size_t;  ///< of members: bits
 

@@ -92,6 +92,14 @@ class Moves final : public Reaction {
     start(context, plan_.starts);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.picks_at_random = true;
+    sources.add_duration("eviction", plan_.evicted_after);
+    sources.add_durations("start",
+                          std::array{plan_.starts, plan_.starts_elsewhere, plan_.starts_new});
+    sources.add_chance({"failed start", plan_.fails_to_start, {plan_.starts_new}});
+  }
+
  private:
   /// Of its host: lost, and when it was. Of a member that scaling brings: it has no host yet, or it
   /// starts there.

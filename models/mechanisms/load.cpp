@@ -38,6 +38,12 @@ class Surge final : public Reaction {
     context.set(plan_.lasts, lasts ? 1 : 0);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("length", plan_.length);
+    sources.triggers.push_back(
+        {plan_.begins, plan_.every, {plan_.length}, {}, plan_.lasts, plan_.ends});
+  }
+
  private:
   Plan plan_;
 };
@@ -63,6 +69,8 @@ class Growth final : public Reaction {
       return;
     }
   }
+
+  void declare(RandomSources& sources) const override { sources.add_duration("growth", month_); }
 
  private:
   std::vector<CellId> digits_;

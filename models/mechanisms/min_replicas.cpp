@@ -20,6 +20,10 @@ class MinReplicas final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("maximum lag", plan_.max_lag);
+  }
+
  private:
   MinReplicasPlan plan_;
 };

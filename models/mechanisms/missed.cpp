@@ -33,6 +33,12 @@ class Missed final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("catch-up", plan_.catch_up);
+    sources.add_duration("hint window", plan_.window);
+    sources.add_duration("anti-entropy repair", plan_.repair);
+  }
+
  private:
   Size count() const { return plan_.members.size(); }
   bool reaches(const Reading& r, Size a, Size b) const {

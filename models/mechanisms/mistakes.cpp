@@ -31,6 +31,12 @@ class Mistakes final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    RandomSources::Chance chance{"human error", share_};
+    for (const Member& member : members_) chance.fails.push_back(member.mistake);
+    sources.chances.push_back(std::move(chance));
+  }
+
  private:
   static bool has_acted(const Reading& r, Wake why, const Member& member) {
     if (member.present != kNone<SignalId> && why.is(member.present)) return r.value(member.present);

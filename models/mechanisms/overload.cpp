@@ -65,6 +65,15 @@ class Overload final : public Reaction {
     await(context, plan_.emptied, 0.0, context.cell(plan_.busy) != 0 && !broken && grows < 0);
   }
 
+  void declare(RandomSources& sources) const override {
+    const bool has_breaker = plan_.closes != kNone<TimerId>;
+    const bool restarts = plan_.restart != kNone<TimerId>;
+    if (has_breaker) sources.add_duration("circuit breaker", plan_.breaker);
+    if (restarts)
+      sources.add_durations("restart after overload", std::array{plan_.after, plan_.takes});
+    sources.is_deterministic = !has_breaker && !restarts;
+  }
+
  private:
   void await(Context& context, TimerId timer, double wait_s, bool comes) const {
     if (!comes) {

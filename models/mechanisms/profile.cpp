@@ -47,6 +47,10 @@ class Calendar final : public Reaction {
     context.start(timer_, week_[static_cast<std::size_t>(context.cell(step_))].length);
   }
 
+  void declare(RandomSources& sources) const override {
+    for (const Step& step : week_) sources.add_duration("load profile", step.length);
+  }
+
  private:
   std::vector<Step> week_;
   CellId step_;

@@ -68,6 +68,10 @@ class Provisioning final : public Reaction {
     plan_.rent.pay(context);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_durations("provisioning", std::array{plan_.sees, plan_.starts, plan_.holds});
+  }
+
  private:
   static bool waits(const Reading& r, const Hosted& hosted) {
     return r.cell(hosted.on) == 0 && (hosted.there == kNone<SignalId> || r.value(hosted.there));

@@ -58,6 +58,22 @@ class QueueingCrew final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("time to notice", plan_.finds);
+    sources.add_duration("response", plan_.response);
+    sources.add_duration("diagnosis", plan_.diagnosis);
+    if (plan_.parts == kNone<CellId>) {
+      sources.is_deterministic = sources.durations.empty();
+      return;
+    }
+    sources.add_duration("resupply", plan_.resupply);
+    RandomSources::Stock stock{"empty spare stock", plan_.spares, plan_.orders, plan_.resupply, {}};
+    for (const Job& job : plan_.jobs) {
+      if (job.mode != kNone<ModeId>) stock.used_by.push_back(job.mode);
+    }
+    sources.stocks.push_back(std::move(stock));
+  }
+
  private:
   using Job = QueueingCrewPlan::Job;
 

@@ -59,6 +59,7 @@ struct QueueingCrewPlan {
 
   // Parts, of which each repair uses one; it is ordered anew when the failure comes.
   CellId parts = kNone<CellId>;  ///< none: there are always enough
+  int spares = 0;                ///< at the start
   std::vector<TimerId> orders;
   LawId resupply{};
 

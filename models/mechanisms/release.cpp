@@ -57,6 +57,18 @@ Release::News Release::wake(Context& context, Wake why, bool goes_on) const {
   return checks ? check(context) : News::none;
 }
 
+void Release::declare(RandomSources& sources) const {
+  const Remedy& remedy = plan_.remedy;
+  sources.chances.push_back({"bad release", plan_.bad, {remedy.noticed, remedy.undone}});
+  sources.add_duration("time until a bad release fails", plan_.shows);
+  sources.add_duration("time to notice a bad release", remedy.noticed);
+  sources.add_duration("rollback", remedy.undone);
+  sources.add_duration("canary check", plan_.interval);
+  for (const double sees : plan_.check_sees) {
+    sources.add_chance({"canary check that misses", 1.0 - sees, {plan_.interval}});
+  }
+}
+
 /// Failed checks are counted over the whole release: good ones between them change nothing.
 Release::News Release::check(Context& context) const {
   const auto failing = std::ranges::count_if(

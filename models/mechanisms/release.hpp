@@ -65,6 +65,7 @@ class Release {
   enum class News : unsigned char { none, stopped, undone };
   /// `goes_on`: the release has not reached all members yet, so that it is checked.
   News wake(Context& context, Wake why, bool goes_on) const;
+  void declare(RandomSources& sources) const;
 
  private:
   enum Stage : int { kGood, kBad, kStopped };

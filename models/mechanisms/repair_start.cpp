@@ -37,6 +37,11 @@ class RepairStarts final : public Reaction {
     context.repair(plan_.mode);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.is_deterministic = plan_.otherwise == kNone<TimerId>;
+    if (!sources.is_deterministic) sources.add_duration("wait for the repair", plan_.after);
+  }
+
  private:
   Plan plan_;
 };

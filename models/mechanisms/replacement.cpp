@@ -13,6 +13,8 @@ class Replacement final : public Reaction {
     if (why.is(part_) && !context.failed(part_) && renews_) context.renew(away_);
   }
 
+  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
+
  private:
   ModeId part_;
   ModeId away_;

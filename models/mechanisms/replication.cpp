@@ -8,6 +8,21 @@
 namespace nines {
 namespace {
 
+void declare_sources(const ReplicationPlan& plan, RandomSources& sources) {
+  for (const ReplicationPlan::Member& member : plan.members) {
+    sources.add_duration("replication lag", member.lag);
+    sources.add_duration("replication delay", member.delay);
+    sources.add_chance({"replica that lags too far", member.lags_too_far});
+    if (member.mode != ReplicationPlan::Mode::periodic) continue;
+    sources.add_durations("snapshot", std::array{member.every, member.ship});
+  }
+  sources.add_durations("wait for a replica", std::array{plan.stale_after, plan.stale_within,
+                                                         plan.degrade_after, plan.max_staleness});
+  sources.add_duration("resync", plan.copy);
+  sources.add_duration("backup interval", plan.backup_every);
+  sources.add_duration("restore", plan.restore);
+}
+
 class Replication final : public Reaction {
  public:
   using Plan = ReplicationPlan;
@@ -27,6 +42,8 @@ class Replication final : public Reaction {
     }
     settle(c);
   }
+
+  void declare(RandomSources& sources) const override { declare_sources(plan_, sources); }
 
  private:
   using Size = std::size_t;

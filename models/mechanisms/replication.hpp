@@ -31,10 +31,12 @@ struct ReplicationPlan {
     std::optional<std::size_t> from;    ///< the copy that it gets them from; none: the head
     Mode mode = Mode::asynchronous;
     double most_per_s = std::numeric_limits<double>::infinity();  ///< writes that it can carry
-    bool degrades = false;  ///< synchronous, but for a time-out
-    int rank = 0;           ///< of those who lack nothing, the least is promoted first
-    LawId every{};          ///< of a periodic stream: from snapshot to snapshot
-    LawId ship{};           ///< and until it has arrived
+    bool degrades = false;       ///< synchronous, but for a time-out
+    int rank = 0;                ///< of those who lack nothing, the least is promoted first
+    LawId lag = kNone<LawId>;    ///< the window of `unsent`
+    LawId delay = kNone<LawId>;  ///< the window of `wire`
+    LawId every{};               ///< of a periodic stream: from snapshot to snapshot
+    LawId ship{};                ///< and until it has arrived
 
     CellId standing{};
     CellId lacks{};     ///< 0 nothing that was acknowledged, but for what is under way; k: of those
@@ -71,8 +73,8 @@ struct ReplicationPlan {
   /// Copies follow a primary that returns without its data before it is missed, and lose theirs.
   bool follows_empty = false;
   Stale stale = Stale::never;
-  LawId stale_after{};
-  LawId stale_within{};
+  LawId stale_after = kNone<LawId>;
+  LawId stale_within = kNone<LawId>;
   LawId degrade_after = kNone<LawId>;  ///< none: never
   bool waits_for_hung = false;         ///< whoever is still heard is not given up
   LawId max_staleness = kNone<LawId>;  ///< of a copy that answers reads; none: any

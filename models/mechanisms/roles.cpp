@@ -43,6 +43,27 @@ class Roles final : public Reaction {
     note_phase(context);
   }
 
+  void declare(RandomSources& sources) const override {
+    for (const Member& member : plan_.members) {
+      sources.add_durations("detection", member.noticed);
+      sources.add_durations(
+          "failover", std::array{member.takes_over, member.takes_over_alone, member.followed});
+      sources.add_duration("failback", member.goes_back);
+      if (member.alarm != kNone<TimerId>)
+        sources.triggers.push_back({member.alarm, plan_.false_alarm, {member.takes_over}});
+    }
+    sources.add_duration("manual failover", plan_.otherwise);
+    sources.add_duration("failback", plan_.failback_outage);
+    sources.add_duration("step-down", plan_.steps_down);
+    if (plan_.notices_returns) sources.add_durations("detection", plan_.back);
+    sources.add_chance({"manual failover", 1.0 - plan_.automatic, {plan_.otherwise}});
+    RandomSources::Chance on_demand{"standby that fails on demand", plan_.fails_on_demand};
+    for (const Member& member : plan_.members) {
+      if (member.on_demand != kNone<ModeId>) on_demand.fails.push_back(member.on_demand);
+    }
+    sources.add_chance(std::move(on_demand));
+  }
+
  private:
   using Size = std::size_t;
 

@@ -93,6 +93,15 @@ class Scaling final : public Reaction {
     plan_.rent.pay(context);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_durations("scaling decision",
+                          std::array{plan_.sees, plan_.sees_again, plan_.holds});
+    sources.add_duration("start", plan_.starts);
+    sources.add_duration("replacement", plan_.gives_up);
+    for (const Stage& stage : plan_.stages) sources.add_duration("stage", stage.at);
+    sources.add_chance({"failed start", plan_.fails_to_start, {plan_.starts}});
+  }
+
  private:
   bool is_there(const Reading& r, const Member& member) const { return r.cell(member.there) != 0; }
 

@@ -35,6 +35,12 @@ class Script final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    for (const Fault& fault : faults_)
+      sources.triggers.push_back({fault.timer, fault.every, {}, fault.modes});
+    if (moment_ != kNone<TimerId>) sources.triggers.push_back({moment_});
+  }
+
  private:
   std::vector<Fault> faults_;
   TimerId moment_;

@@ -72,6 +72,8 @@ class Sessions final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
+
  private:
   static bool stays(const Reading& r, const Member& member) {
     return member.stays == kNone<SignalId> || r.value(member.stays);

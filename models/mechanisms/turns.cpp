@@ -36,6 +36,16 @@ class Turns final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.picks_at_random = plan_.order == Order::random;
+    sources.triggers.push_back({plan_.begins, plan_.every, {plan_.takes}});
+    sources.add_duration("time per member", plan_.takes);
+    sources.add_duration("maintenance window", plan_.hours);
+    sources.add_durations("draining", std::array{plan_.grace, plan_.followed, plan_.late});
+    for (const TurnsPlan::Step& step : plan_.steps) sources.add_duration("pause", step.pause);
+    if (plan_.release) plan_.release->declare(sources);
+  }
+
  private:
   // ---- What is so ----
 

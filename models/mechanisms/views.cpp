@@ -46,6 +46,17 @@ class Check final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_durations("detection", plan_.down);
+    for (const auto& laws : plan_.after_errors) sources.add_durations("detection", laws);
+    sources.add_durations("return to rotation", plan_.up);
+    sources.add_durations("return to rotation",
+                          std::array{plan_.left_out, plan_.up_after_false_alarm});
+    if (plan_.retries.asked != kNone<CellId>) sources.add_durations("retries", plan_.retries.lasts);
+    if (plan_.false_alarm != kNone<LawId>)
+      sources.triggers.push_back({plan_.alarm, plan_.false_alarm, {plan_.up_after_false_alarm}});
+  }
+
  private:
   void stop_counting(Context& context) const {
     context.cancel(plan_.notice);
@@ -161,6 +172,12 @@ class Pause final : public Reaction {
       context.set(by_hand ? plan_.by_hand : plan_.taking, 0);
       context.start(plan_.timer, by_hand ? plan_.otherwise : plan_.takeover);
     }
+  }
+
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("failover", plan_.takeover);
+    sources.add_duration("manual failover", plan_.otherwise);
+    sources.add_chance({"manual failover", 1.0 - plan_.automatic, {plan_.otherwise}});
   }
 
  private:

@@ -35,6 +35,10 @@ class Warmth final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("warm-up", plan_.warm_up);
+  }
+
  private:
   Plan plan_;
 };

@@ -59,6 +59,10 @@ class PausesMinority final : public Reaction {
     }
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("detection", plan_.silence);
+  }
+
  private:
   bool has_contact(const Reading& r, const Member& member, std::size_t other) const {
     if (!r.value(member.usable) || !r.value(plan_.members[other].usable)) return false;

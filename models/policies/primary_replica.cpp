@@ -212,12 +212,13 @@ ReplicationPlan::Member prepare_copy(const CompiledGroup& group, CompiledGroup::
       if (row.lags_too_far > 0 && row.lags_too_far < 1) lag = at_most(lag, *within_s);
     }
     if (lag->mean() > 0) {
-      row.unsent = model.fluid({of + "/unsent", 0.0, kInfinite, 0.0, model.law(lag)});
+      row.lag = model.law(lag);
+      row.unsent = model.fluid({of + "/unsent", 0.0, kInfinite, 0.0, row.lag});
     }
     const double delay_s = stream.number_or("delay", 0.0);
     if (delay_s > 0) {
-      row.wire = model.fluid(
-          {of + "/on the wire", 0.0, kInfinite, 0.0, model.law(deterministic(delay_s))});
+      row.delay = model.law(deterministic(delay_s));
+      row.wire = model.fluid({of + "/on the wire", 0.0, kInfinite, 0.0, row.delay});
     }
   }
   if (row.mode == Mode::periodic) {

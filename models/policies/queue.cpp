@@ -66,6 +66,12 @@ class WriteQueue final : public Reaction {
     if (!c.pending(next)) c.when(plan_.waiting, level, next);
   }
 
+  void declare(RandomSources& sources) const override {
+    // The queue fills while the groups behind it are down: their repairs and failovers are the
+    // sources.
+    sources.is_deterministic = true;
+  }
+
  private:
   void note_destroyed(Context& c) const {
     bool any = false;

@@ -52,6 +52,12 @@ class Rebuilds final : public Reaction {
     context.cell(plan_.lost) != 0 ? restore(context) : rebuild(context);
   }
 
+  void declare(RandomSources& sources) const override {
+    sources.add_duration("rebuild", plan_.rebuild);
+    sources.add_duration("restore", plan_.restore);
+    sources.add_chance({"unrecoverable read error", plan_.read_error, {plan_.restore}});
+  }
+
  private:
   int not_whole(const Context& context) const {
     int count = 0;

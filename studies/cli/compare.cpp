@@ -10,7 +10,6 @@
 #include "studies/cli/pull_request.hpp"
 #include "studies/cli/study_output.hpp"
 #include "studies/compare.hpp"
-#include "studies/seldom.hpp"
 #include "studies/study/compiled.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -144,11 +143,6 @@ int compare_files(const CompareOptions& options) {
   if (comparison.designs.front().outcome.summary.runs == 0) {
     say("Stopped before each topology had had {} runs: nothing is compared.\n", kRunsPerBlock);
     return interrupted_exit_code();
-  }
-  for (std::size_t i = 0; i < all.designs.size() && interrupted_exit_code() == 0; ++i) {
-    ComparedDesign& design = comparison.designs[i];
-    note_seldom_seen(*all.topologies[i], all.topologies[i]->system(), campaign,
-                     design.outcome.summary, design.estimates);
   }
   write_output("-", options.markdown
                         ? comparison_markdown(comparison, all.others, campaign, tolerance)

@@ -160,8 +160,9 @@ std::string designs_table(const ReportParts& parts, const std::string& service,
     }
     if (losses) out += cell(lost_writes_of(told).value_or(Estimate{0.0, 0.0, 0.0}), number);
     if (costs) out += told.costs ? cell(told.costs->all, money) : "<td></td>";
-    out += fmt::format("<td>{}{}</td></tr>", grouped(design.runs),
-                       with_copies > 0 ? " and " + grouped(with_copies) + " with copies" : "");
+    out += fmt::format(
+        "<td>{}{}</td></tr>", grouped(design.runs),
+        with_copies > 0 ? " and " + grouped(with_copies) + " of rare-event sampling" : "");
   }
   out += "</tbody></table></div>\n";
   if (any_too_narrow) {

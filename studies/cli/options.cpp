@@ -136,7 +136,7 @@ void add_color(Command& command, Look& look) {
 }
 
 void add_plain(Command& command, bool& plain) {
-  command.flag("--plain", plain, "Simulate no copies in which rare failures are made to meet");
+  command.flag("--plain", plain, "Estimate from plain runs alone, without rare-event sampling");
 }
 
 }  // namespace nines::cli

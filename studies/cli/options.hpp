@@ -75,7 +75,7 @@ void add_plan(Command& program);
 void add_compare(Command& program);
 void add_sources(Command& program);
 
-/// --plain: no runs with copies.
+/// --plain: no figure comes from rare-event sampling.
 void add_plain(Command& command, bool& plain);
 
 }  // namespace nines::cli

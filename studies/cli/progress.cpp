@@ -29,7 +29,7 @@ void StatusLine::show(const Campaign& campaign, const Progress& progress) {
   for (int i = 0; i < kWidth; ++i) bar += i < filled ? "━" : "╌";
   const std::string left =
       progress.runs_with_copies
-          ? fmt::format("and {} with copies", grouped(*progress.runs_with_copies))
+          ? fmt::format("and {} of rare-event sampling", grouped(*progress.runs_with_copies))
       : campaign.precision ? "until precise"
                            : duration(spent_s * (1.0 - done) / std::max(done, 1e-9)) + " left";
   show(fmt::format("{} {} runs  {}", paint_.good(bar), grouped(progress.runs_done),

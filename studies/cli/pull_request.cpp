@@ -125,7 +125,9 @@ std::string comparison_markdown(const Comparison& comparison,
     out += "- " + sentence + "\n";
   if (!worse.empty()) out += "\n";
   const bool is_narrow = std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
-    return std::ranges::any_of(design.estimates.services, is_too_narrow);
+    return std::ranges::any_of(design.estimates.services, is_too_narrow) ||
+           std::ranges::any_of(design.estimates.groups,
+                               [](const auto& g) { return !warnings_of(g).empty(); });
   });
   if (is_narrow) {
     out +=

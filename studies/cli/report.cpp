@@ -67,6 +67,16 @@ Json beside_runs(const Json& of_years, const Json& of_runs) {
   return json;
 }
 
+void add(Json& json, const std::vector<SeldomSeen>& warnings) {
+  for (const SeldomSeen& one : warnings) {
+    json[kSeldomSeen].push_back({{"set", one.names},
+                                 {"every_s", one.every_s},
+                                 {"share", one.share},
+                                 {"reason", name_of(one.reason)},
+                                 {"measure", one.measure}});
+  }
+}
+
 Json service_json(const ServiceEstimates& s) {
   Json json = Json::object();
   const bool to_the_end = !s.until_first_outage;
@@ -102,11 +112,7 @@ Json service_json(const ServiceEstimates& s) {
     json["runs_with_copies"] = s.runs_with_copies;
     json["unlisted_share"] = json_of(s.unlisted_share);
   }
-  if (!s.seldom.empty()) json["seldom_seen"] = Json::array();
-  for (const SeldomSeen& one : s.seldom) {
-    json["seldom_seen"].push_back(
-        {{"set", one.names}, {"every_s", one.every_s}, {"share", one.share}});
-  }
+  add(json, s.seldom);
   return json;
 }
 
@@ -114,6 +120,7 @@ Json group_json(const GroupEstimates& g) {
   Json json = Json::object();
   for (const GroupMeasure& measure : group_measures()) add(json, measure, measure.told(g));
   add(json, g.figures);
+  add(json, warnings_of(g));
   return json;
 }
 

@@ -92,13 +92,38 @@ void add_response(std::string& out, const ServiceEstimates& s, const std::string
   }
 }
 
+std::string warnings_text(const std::vector<SeldomSeen>& warnings, const Paint& paint) {
+  std::string out;
+  for (const SeldomSeen& one : warnings) {
+    const std::string name = blamed_name(one.names);
+    const std::string figure = one.measure == "unavailability"             ? "downtime"
+                               : one.measure == "failed_requests_per_year" ? "failed requests"
+                                                                           : "losses";
+    std::array<std::string, 2> lines;
+    if (one.reason == SeldomSeen::Reason::undersampled) {
+      lines = {fmt::format("seldom seen: {}, once in {},", name, duration(one.every_s)),
+               fmt::format("with about {} % of the {}", whole_percent(std::min(1.0, one.share)),
+                           figure)};
+    } else if (one.reason == SeldomSeen::Reason::not_sampled) {
+      lines = {fmt::format("sampled too rarely: {}; its possible harm", name),
+               fmt::format("is in the upper limit of the {}", figure)};
+    } else {
+      lines = {fmt::format("plain runs and rare-event sampling disagree on {};", name),
+               fmt::format("the interval of the {} spans both", figure)};
+    }
+    for (const std::string& line : lines) out += row("", paint.warm(line));
+  }
+  return out;
+}
+
 /// What was lost of acknowledged writes.
 std::string losses_text(const GroupEstimates& g, const std::string& per, const Paint& paint) {
   if (!g.losses) return {};
   const LossEstimates& l = *g.losses;
   if (!l.followed) {
     return paint.heading(fmt::format("data of {}", g.name)) +
-           row("data losses", rate_text(l.data_losses_per_year, per, paint));
+           row("data losses", rate_text(l.data_losses_per_year, per, paint)) +
+           warnings_text(l.seldom, paint);
   }
   std::string out = paint.heading(fmt::format("acknowledged writes lost by {}", g.name));
   if (l.counted) {
@@ -126,7 +151,7 @@ std::string losses_text(const GroupEstimates& g, const std::string& per, const P
   if (l.data_losses_per_year.value > 0) {
     out += row("data losses", paint.bad(rate_text(l.data_losses_per_year, per, paint)));
   }
-  return out;
+  return out + warnings_text(l.seldom, paint);
 }
 
 /// The share of the takeovers of a group that are left to people.
@@ -210,6 +235,8 @@ std::string first_outage_text(const ServiceEstimates& s, const Paint& paint) {
 
 /// How to see more of what is rare: a precision that was reached without it does not help.
 std::string more_runs(const Report& report, const ServiceEstimates& s) {
+  if (!samples_rare_events(report.campaign.sampling) && !report.campaign.precision)
+    return "Leave out --runs and --plain";
   if (!report.campaign.precision) return "Add --precision 5%";
   if (s.runs_with_copies > 0) return "Allow more time";
   const double enough = runs_past_doubt(s, report.campaign.horizon_s);
@@ -302,13 +329,8 @@ std::string downtime_text(const Report& report, const ServiceEstimates& s, const
                  paint.within(s.nines, [](double n) { return fmt::format("{:.2f}", n); }));
   out += shedding_text(s, per, paint);
   out += row("downtime", paint.with(s.downtime_per_year_s, duration, per));
-  for (const SeldomSeen& one : s.seldom) {
-    out += row("", paint.warm(fmt::format("seldom seen: {}, once in {},", blamed_name(one.names),
-                                          duration(one.every_s))));
-    out += row("", paint.warm(fmt::format("with about {} % of the downtime",
-                                          whole_percent(std::min(1.0, one.share)))));
-  }
-  if (!s.seldom.empty()) {
+  out += warnings_text(s.seldom, paint);
+  if (std::ranges::count(s.seldom, SeldomSeen::Reason::undersampled, &SeldomSeen::reason) > 0) {
     out += row("", paint.warm("so the interval is too narrow. " + more_runs(report, s)));
   } else if (rests_on_few_runs(s)) {
     out += row("", paint.warm(fmt::format(
@@ -327,7 +349,7 @@ std::string downtime_text(const Report& report, const ServiceEstimates& s, const
   out += row("outages", paint.with(s.outages_per_year, number, per));
   if (s.outage_length_s) {
     out += row("", paint.with(*s.outage_length_s, duration, "long on average"));
-    if (!s.outage_length_quantiles_s) return out;  // no run without copies has had one
+    if (!s.outage_length_quantiles_s) return out;  // no plain run has had one
     const Quantiles& lengths = *s.outage_length_quantiles_s;
     out += row(
         "", quantile_text(std::isinf(lengths.p50.value) ? "half longer than" : "half shorter than",
@@ -373,7 +395,7 @@ std::string service_text(const Report& report, const ServiceEstimates& s, const 
   } else {
     out += downtime_text(report, s, per, paint);
   }
-  if (s.none_seen) out += shedding_text(s, per, paint);
+  if (s.none_seen) out += warnings_text(s.seldom, paint) + shedding_text(s, per, paint);
   const bool years = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
   const auto odds = [&](const Estimate& p) {
     return never_down ? "100 %" : probability_text(p, paint);
@@ -502,9 +524,9 @@ std::string head_text(const Report& report, const Paint& paint, double seconds) 
   const Campaign& campaign = report.campaign;
   const StoppedBy stopped_by = report.outcome.stopped_by;
   const std::string runs = counted(report.outcome.summary.runs, "run");
-  const auto& copies = report.outcome.copies;
+  const auto& branches = report.outcome.branches;
   const std::string besides =
-      copies ? fmt::format(" and {} with copies", grouped(copies->runs)) : "";
+      branches ? fmt::format(" and {} of rare-event sampling", grouped(branches->runs)) : "";
   const std::string head =
       campaign.questions.until_first_outage
           ? fmt::format("{} until the first outage, seed {}", runs, campaign.seed)

@@ -57,21 +57,22 @@ Json definitions() {
   const auto shares = [&](const char* of, const Json& what, const char* share = "downtime_share") {
     return list_of(object({{of, what}, {share, estimate}}));
   };
-  Json service = {
-      {"downtime_carried_by_runs", kNumber},
-      {"number_of_outages", shares("outages", kWhole, "probability")},
-      {"point_availability", shares("at_s", kNumber, "available")},
-      {"classes", map_of(reference("service"))},
-      {"blame", shares("cause", kText)},
-      {"downtime_by_origin", shares("origin", kText)},
-      {"downtime_by_work", shares("work", kText)},
-      {"failed_requests_by_cause", shares("cause", kText, "share")},
-      {"blame_by_set", shares("set", kNames)},
-      {"seldom_seen", list_of(object({{"set", kNames}, {"every_s", kNumber}, {"share", kNumber}}))},
-      {"runs_with_copies", kWhole},
-      {"unlisted_share", estimate},
-      {"no_downtime_seen", kTrue}};
-  Json group = Json::object();
+  const Json warnings = list_of(object({{"set", kNames}, {"every_s", kNumber}, {"share", kNumber}},
+                                       {{"reason", kText}, {"measure", kText}}));
+  Json service = {{"downtime_carried_by_runs", kNumber},
+                  {"number_of_outages", shares("outages", kWhole, "probability")},
+                  {"point_availability", shares("at_s", kNumber, "available")},
+                  {"classes", map_of(reference("service"))},
+                  {"blame", shares("cause", kText)},
+                  {"downtime_by_origin", shares("origin", kText)},
+                  {"downtime_by_work", shares("work", kText)},
+                  {"failed_requests_by_cause", shares("cause", kText, "share")},
+                  {"blame_by_set", shares("set", kNames)},
+                  {"seldom_seen", warnings},
+                  {"runs_with_copies", kWhole},
+                  {"unlisted_share", estimate},
+                  {"no_downtime_seen", kTrue}};
+  Json group = {{"seldom_seen", warnings}};
   add_figures(service, group, columns_of(row_of(Estimate{})));
   return {{"estimate", object(columns_of(row_of(Estimate{})))},
           {"service", object_of(service_measures(), service,

@@ -237,7 +237,8 @@ std::optional<InputDoubt> doubt_of(const RunOptions& options, const Loaded& load
         trim_of(options));
   }
   Campaign shared = campaign;
-  shared.runs_with_copies = share_of(campaign, outcome, 1.0 / 20).runs_with_copies;
+  shared.branch_blocks =
+      share_of(loaded.topology->system(), campaign, outcome, 1.0 / 20).branch_blocks;
   const auto samples = static_cast<double>(options.input_samples);
   const auto show = [&](std::size_t i) {
     status.show("drawing inputs", static_cast<double>(i) / samples);

@@ -132,17 +132,23 @@ std::string narrow_text(const Designs& designs, const std::string& service, cons
   constexpr std::size_t kMostNamed = 3;
   std::vector<std::string> seldom;
   bool any = false;
+  const auto add = [&](const std::vector<SeldomSeen>& warnings, const char* kind) {
+    for (const SeldomSeen& one : warnings) {
+      any = true;
+      const std::string name = kind + blamed_name(one.names);
+      const auto alike = [&](const std::string& other) { return other.starts_with(name + ","); };
+      if (std::ranges::any_of(seldom, alike)) continue;
+      seldom.push_back(fmt::format("{}, once in {}", name, duration(one.every_s)));
+    }
+  };
   for (const auto& design : designs) {
     for (const ServiceEstimates& s : design.estimates.services) {
       if (s.part_of || (!service.empty() && s.name != service)) continue;
       any = any || is_too_narrow(s);
-      for (const SeldomSeen& one : s.seldom) {
-        const std::string name = blamed_name(one.names);
-        const auto alike = [&](const std::string& other) { return other.starts_with(name + ","); };
-        if (std::ranges::any_of(seldom, alike)) continue;
-        seldom.push_back(fmt::format("{}, once in {}", name, duration(one.every_s)));
-      }
+      add(s.seldom, "");
     }
+    for (const GroupEstimates& group : design.estimates.groups)
+      add(warnings_of(group), "losses by ");
   }
   if (!any) return {};
   std::string out = "  " + paint.warm(kTooNarrowWords) + "\n";

@@ -4,7 +4,6 @@
 
 #include "studies/purchase/accounts.hpp"
 #include "studies/purchase/more_runs.hpp"
-#include "studies/seldom.hpp"
 #include "studies/study/plan_design.hpp"
 
 namespace nines {
@@ -49,8 +48,6 @@ void take_comparison(const Purchase& purchase, ComparedDesign compared, Candidat
   design.is_compared = true;
   planned.runs = summary.runs;
   planned.estimates = std::move(compared.estimates);
-  note_seldom_seen(*compiled.topology, *compiled.system, compiled.campaign, summary,
-                   planned.estimates);
   planned.objectives = judged_objectives(purchase.asked, compiled, summary, planned.estimates);
   account_for(purchase, design);
   for (const Difference& d : compared.differences) {
@@ -93,11 +90,12 @@ void compare_candidates(Purchase& purchase, const PurchaseWork& work) {
       runs_within(kEffortOfComparison_s, of_a_run_s, most),
       runs_within(5 * kEffortOfComparison_s, of_a_run_s, static_cast<double>(lead.planned.runs)));
   Campaign campaign = fixed_campaign(*lead.compiled, runs, work);
-  // Copies follow where the plan needed them for the lead: as many, but ten blocks at least.
+  // Rare-event sampling follows where the plan needed it for the lead: as much, but ten blocks at
+  // least.
   for (const ServiceEstimates& s : lead.planned.estimates.services) {
     if (s.runs_with_copies == 0) continue;
     campaign.sampling = Sampling::with_rare_events;
-    campaign.runs_with_copies = std::max<std::uint64_t>(s.runs_with_copies, 10ULL * kRunsPerBlock);
+    campaign.branch_blocks = std::max<std::uint64_t>(s.runs_with_copies / kRunsPerBlock, 10);
   }
   Comparison comparison = compare(designs, campaign, [&](double share) {
     if (work.progress) work.progress(PurchaseWork::Stage::comparison, share);

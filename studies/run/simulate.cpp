@@ -87,7 +87,7 @@ RunResult simulate(const Prepared& topology, const Campaign& campaign,
     });
   };
   RunResult result = builder.result_of(run_campaign(system, campaign, after_block, &topology));
-  note_seldom_seen(topology, system, campaign, result.outcome.summary, result.estimates);
+  warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
   return result;
 }
 

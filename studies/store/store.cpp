@@ -536,6 +536,11 @@ void Store::blocks_of(std::uint32_t design,
   while (get.step()) each(block_of(get));
 }
 
+bool Store::has_block(std::uint32_t design, std::uint32_t block) const {
+  Statement get = open_->prepare("SELECT 1 FROM block WHERE id = ?");
+  return get.with(row_of(design, block)).step();
+}
+
 std::optional<StoredBlock> Store::some_block() const {
   Statement get = open_->prepare("SELECT id, runs, summary FROM block ORDER BY id LIMIT 1");
   return get.step() ? std::optional(block_of(get)) : std::nullopt;
@@ -556,11 +561,17 @@ std::size_t Store::designs_done() const {
   return open_->count("SELECT count(stopped_by) FROM design");
 }
 
+std::optional<std::string> Store::stopped_by(std::uint32_t design) const {
+  Statement get =
+      open_->prepare("SELECT stopped_by FROM design WHERE id = ? AND stopped_by IS NOT NULL");
+  return get.with(design + 1).step() ? std::optional(get.text(0)) : std::nullopt;
+}
+
 std::size_t Store::take(const Store& other, std::uint32_t design, std::uint32_t to,
                         std::uint32_t least_runs) {
   std::vector<StoredBlock> blocks;
   other.blocks_of(design, [&](const StoredBlock& block) {
-    if (block.runs < least_runs && block.block < kFirstBlockWithCopies) return;
+    if (block.runs < least_runs && block.block < kFirstOlderBranchBlock) return;
     blocks.push_back(block);
     blocks.back().design = to;
   });
@@ -609,6 +620,10 @@ void Store::merge(const Store& other) {
     }
     Statement laws = other.open_->prepare("SELECT design, content FROM law");
     while (laws.step()) open_->add_law(laws.whole(0), laws.text(1));
+    Statement done =
+        other.open_->prepare("SELECT id, stopped_by FROM design WHERE stopped_by IS NOT NULL");
+    Statement mark = open_->prepare("UPDATE design SET stopped_by = ? WHERE id = ?");
+    while (done.step()) mark.with(done.text(1), done.whole(0)).step();
   });
 }
 

@@ -21,9 +21,12 @@ class StoreError : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Blocks of runs with copies are numbered from here. Their `runs` are 0: that counts plain runs.
-/// One whose summary has no runs either says that copies are of no use to its design.
-inline constexpr std::uint32_t kFirstBlockWithCopies = 0x80000000U;
+/// Blocks of rare-event sampling are numbered from here. Their `runs` are 0, because that counts
+/// plain runs. A block whose summary has no runs either says that the design has nothing to force.
+inline constexpr std::uint32_t kFirstBranchBlock = 0xC0000000U;
+/// Earlier releases, which forced no rare draws, numbered such blocks from here. Their blocks count
+/// only for a design that they have finished.
+inline constexpr std::uint32_t kFirstOlderBranchBlock = 0x80000000U;
 
 /// What one block says, as bytes: see `to_bytes`.
 struct StoredBlock {
@@ -81,11 +84,14 @@ class Store {
   void laws_of(std::uint32_t design, const std::function<void(const std::string&)>& each) const;
   /// The blocks of a design, in order.
   void blocks_of(std::uint32_t design, const std::function<void(const StoredBlock&)>& each) const;
+  bool has_block(std::uint32_t design, std::uint32_t block) const;
   /// One block, whichever comes first; nothing: there are none.
   std::optional<StoredBlock> some_block() const;
   /// How many blocks of plain runs each design has.
   std::vector<std::uint32_t> blocks_by_design() const;
   std::size_t designs_done() const;
+  /// Returns what `finish` was told of a design, or nullopt if it is not done.
+  std::optional<std::string> stopped_by(std::uint32_t design) const;
   /// Adds what another store has of a design, as blocks of `to`: those with at least so many runs.
   /// Returns how many.
   std::size_t take(const Store& other, std::uint32_t design, std::uint32_t to,

@@ -17,6 +17,8 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
         "together",
         store.path(), shard.i, shard.of, store.path()));
   }
+  // A check of plain runs takes some tenths of a second, at each export.
+  constexpr std::size_t kMostChecked = 16;
   StudyAnswer answer;
   std::unique_ptr<DesignResult> first;
   Estimates first_estimates;
@@ -39,7 +41,13 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
     if (design.runs > 0) {
       const CompiledDesign& of = result->compiled();
       design.estimates = result->estimates();
-      note_seldom_seen(*of.topology, *of.system, of.campaign, result->summary(), design.estimates);
+      if (design.complete && designs.size() <= kMostChecked) {
+        warn_of_rare_causes(*of.topology, *of.system, of.campaign, result->outcome(),
+                            design.estimates);
+      } else {
+        note_seldom_seen(*of.topology, *of.system, of.campaign, result->summary(),
+                         design.estimates);
+      }
     }
     if (first && design.runs > 0 && first->blocks() > 0) {
       design.differences =

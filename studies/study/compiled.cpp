@@ -107,36 +107,37 @@ std::shared_ptr<const CompiledDesign> CompiledDesigns::get(std::size_t design) {
   return compiled;
 }
 
-std::shared_ptr<const CopiesPlan> CompiledDesigns::copies_of(std::size_t design,
-                                                             const std::atomic<bool>& cancelled) {
+std::shared_ptr<const BranchPlan> CompiledDesigns::branch_plan_of(
+    std::size_t design, const std::atomic<bool>& cancelled) {
   constexpr std::size_t kMostKept = 1000;
   {
     const std::lock_guard lock(mutex_);
-    if (const auto known = copies_.find(design); known != copies_.end()) return known->second;
+    if (const auto known = branch_plans_.find(design); known != branch_plans_.end())
+      return known->second;
   }
   const auto of = get(design);
-  auto plan = plan_copies(*of->system, of->campaign, of->warm_up, of->topology.get(), cancelled);
+  auto plan = plan_branches(*of->system, of->campaign, of->warm_up, of->topology.get(), cancelled);
   if (cancelled) return nullptr;
   const std::lock_guard lock(mutex_);
-  if (copies_.size() == kMostKept) copies_.erase(copies_.begin());
-  return copies_[design] = std::move(plan);
+  if (branch_plans_.size() == kMostKept) branch_plans_.erase(branch_plans_.begin());
+  return branch_plans_[design] = std::move(plan);
 }
 
-std::vector<StoredBlock> StudyWorker::work_with_copies(std::uint32_t first_block,
+std::vector<StoredBlock> StudyWorker::work_on_branches(std::uint32_t first_block,
                                                        std::uint32_t blocks,
                                                        const std::atomic<bool>& cancelled) {
   const auto design = static_cast<std::uint32_t>(of_);
-  if (!with_copies_) {
-    auto plan = designs_.copies_of(design, cancelled);
+  if (!branch_worker_) {
+    auto plan = designs_.branch_plan_of(design, cancelled);
     if (cancelled) return {};
     if (!plan) return {{design, first_block, 0, to_bytes({}), {}}};
-    with_copies_ =
+    branch_worker_ =
         make_worker(*compiled_->system, compiled_->campaign, compiled_->warm_up, std::move(plan));
   }
   std::vector<StoredBlock> done;
   for (std::uint32_t b = first_block; b < first_block + blocks; ++b) {
     const std::shared_ptr<const Summary> summary =
-        with_copies_->block((b - kFirstBlockWithCopies) * kRunsPerBlock, kRunsPerBlock, cancelled)
+        branch_worker_->block((b - kFirstBranchBlock) * kRunsPerBlock, kRunsPerBlock, cancelled)
             .summary;
     if (!summary) break;
     auto found = std::static_pointer_cast<const RunsSummary>(summary);
@@ -150,13 +151,13 @@ std::vector<StoredBlock> StudyWorker::work(std::uint32_t design, std::uint32_t f
                                            const std::atomic<bool>& cancelled) {
   if (of_ != design) {
     worker_.reset();
-    with_copies_.reset();
+    branch_worker_.reset();
     compiled_ = designs_.get(design);
     worker_ = make_worker(*compiled_->system, compiled_->campaign, compiled_->warm_up);
     of_ = design;
     laws_ = {};
   }
-  if (first_block >= kFirstBlockWithCopies) return work_with_copies(first_block, blocks, cancelled);
+  if (first_block >= kFirstBranchBlock) return work_on_branches(first_block, blocks, cancelled);
   std::vector<StoredBlock> done;
   for (std::uint32_t b = first_block; b < first_block + blocks; ++b) {
     const std::uint64_t first = std::uint64_t{b} * kRunsPerBlock;

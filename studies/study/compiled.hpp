@@ -7,7 +7,7 @@
 #include <stdexcept>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/copies/copies.hpp"
+#include "studies/rare_events/branches.hpp"
 #include "studies/store/store.hpp"
 #include "studies/study/plan_horizon.hpp"
 #include "topologies/loading/load.hpp"
@@ -62,9 +62,9 @@ class CompiledDesigns {
   std::size_t size() const { return study_.study->designs.size(); }
   /// Throws BadDesign.
   std::shared_ptr<const CompiledDesign> get(std::size_t design);
-  /// See `plan_copies`. The plans of the last designs are kept.
-  std::shared_ptr<const CopiesPlan> copies_of(std::size_t design,
-                                              const std::atomic<bool>& cancelled);
+  /// See `plan_branches`. The plans of the last designs are kept.
+  std::shared_ptr<const BranchPlan> branch_plan_of(std::size_t design,
+                                                   const std::atomic<bool>& cancelled);
 
  private:
   /// Throws BadDesign.
@@ -78,7 +78,7 @@ class CompiledDesigns {
   std::map<std::size_t, PreparedPtr> read_;  ///< those that nobody has asked for yet
   std::mutex mutex_;
   std::map<std::size_t, std::weak_ptr<const CompiledDesign>> known_;
-  std::map<std::size_t, std::shared_ptr<const CopiesPlan>> copies_;
+  std::map<std::size_t, std::shared_ptr<const BranchPlan>> branch_plans_;
 };
 
 /// Simulates what it is assigned; each thread has its own.
@@ -91,7 +91,7 @@ class StudyWorker {
                                 std::uint32_t blocks, const std::atomic<bool>& cancelled);
 
  private:
-  std::vector<StoredBlock> work_with_copies(std::uint32_t first_block, std::uint32_t blocks,
+  std::vector<StoredBlock> work_on_branches(std::uint32_t first_block, std::uint32_t blocks,
                                             const std::atomic<bool>& cancelled);
 
   CompiledDesigns& designs_;
@@ -99,7 +99,7 @@ class StudyWorker {
   std::size_t of_ = static_cast<std::size_t>(-1);  ///< the design of the next three
   std::shared_ptr<const CompiledDesign> compiled_;
   std::unique_ptr<BlockWorker> worker_;
-  std::unique_ptr<BlockWorker> with_copies_;
+  std::unique_ptr<BlockWorker> branch_worker_;
   LawsInUse laws_;  ///< of that design, that were told
 };
 

@@ -39,27 +39,45 @@ std::uint64_t runs_that_earned(const RunsSummary& summary, std::size_t service, 
   return runs;
 }
 
-/// The same of the runs whose blocks are judged. With copies nearly all earn a little: those count
-/// that make most of the sum.
-double runs_that_tell(const Outcome& outcome, std::size_t service, Compared measure) {
-  if (!outcome.copies)
+/// The same of the runs whose blocks are judged. With branches nearly all earn a little: those
+/// count that make most of the sum.
+double runs_that_tell(const DesignResult& result, std::size_t service, Compared measure) {
+  const Outcome& outcome = result.outcome();
+  if (!result.series().has_branches())
     return static_cast<double>(runs_that_earned(outcome.summary, service, measure));
-  const ServiceSummary& s = outcome.copies->services[service];
+  const ServiceSummary& s = outcome.branches->services[service];
   if (measure == Compared::outages_per_year) return runs_that_carry(s.counts);
   if (measure == Compared::failed_requests_per_year) return runs_that_carry(s.unserved);
   if (measure != Compared::lost_writes_per_year) return runs_that_carry(s.down);
   PairSums lost;
-  for (const GroupSummary& group : outcome.copies->groups) lost.merge(group.lost_writes);
+  for (const GroupSummary& group : outcome.branches->groups) lost.merge(group.lost_writes);
   return runs_that_carry(lost);
 }
 
 /// The figures of the chosen design are worth a second of effort beyond the decision.
-bool has_few_copies(const Outcome& outcome) {
+bool has_few_branches(const DesignResult& result) {
+  const Outcome& outcome = result.outcome();
   constexpr std::uint64_t kEffort_us = 1'000'000;
-  return outcome.copies && outcome.copies->events < kEffort_us &&
-         std::ranges::any_of(outcome.copies->services, [](const ServiceSummary& s) {
+  return result.series().has_branches() && outcome.branches->events < kEffort_us &&
+         std::ranges::any_of(outcome.branches->services, [](const ServiceSummary& s) {
            return s.down.x > 0 && runs_that_carry(s.down) < kFewestRuns;
          });
+}
+
+/// Whether the plain runs of a checked design lack harm that could change a decision.
+bool has_rare_harm(const Estimates& estimates) {
+  constexpr double kMatters = 0.01;  // of a figure
+  const auto in_service = [](const ServiceEstimates& s) {
+    return s.unseen_unavailability > kMatters * s.unavailability.value ||
+           (s.failed_requests_per_year &&
+            s.unseen_requests_per_year > kMatters * s.failed_requests_per_year->value);
+  };
+  const auto in_group = [](const GroupEstimates& g) {
+    return g.losses &&
+           g.losses->unseen_writes_per_year > kMatters * g.losses->lost_writes_per_year.value;
+  };
+  return uses_branches(estimates) || std::ranges::any_of(estimates.services, in_service) ||
+         std::ranges::any_of(estimates.groups, in_group);
 }
 
 /// The largest that one loss of writes of a group may be taken for, where none was seen: what is
@@ -318,24 +336,39 @@ void PlanLeader::judge() {
     design->strict_cost.reset();
     if (design->verdict == Verdict::open) judge_feasibility(*design);
   }
-  // Short outages may hide rare long ones: no design puts others out before copies have looked.
+  // Short outages may hide rare long ones: no design puts others out before it is checked.
   Design* best = nullptr;
   for (const auto& design : states_) {
     if (design->verdict == Verdict::meets && (best == nullptr || design->cost < best->cost))
       best = design.get();
   }
-  if (best != nullptr && turns_to_copies(*best)) return;
+  if (best != nullptr && (turns_to_branches(*best) || awaits_check(*best))) return;
   compare_costs();
   next_round();
 }
 
-/// A design whose downtime or losses plain runs would hardly ever tell has copies from now on, and
-/// is judged anew with them.
-bool PlanLeader::turns_to_copies(Design& design) {
+/// Checks the rare causes of a design. If they matter, the design is judged anew by its branches.
+/// Returns true if blocks are to come.
+bool PlanLeader::awaits_check(Design& design) {
+  DesignResult& result = *design.result;
+  if (!samples_rare_events(result.compiled().campaign.sampling) || result.follows_branches())
+    return false;
+  result.check_rare_causes();
+  if (result.waits()) return true;
+  if (!result.outcome().branches || !has_rare_harm(result.estimates(Detail::means))) return false;
+  result.follow_branches();
+  design.verdict = Verdict::open;
+  // Without new blocks, no round would end that judges it.
+  if (!result.waits()) judge();
+  return true;
+}
+
+/// A design whose downtime or losses plain runs would hardly ever tell is judged by its branches
+/// from now on. Returns true if blocks are to come.
+bool PlanLeader::turns_to_branches(Design& design) {
   DesignResult& result = *design.result;
   const auto& [topology, system, campaign, warm_up] = result.compiled();
-  if (!samples_rare_events(campaign.sampling) || result.has_tried_copies() ||
-      design.is_plain_enough)
+  if (!samples_rare_events(campaign.sampling) || result.has_begun_check() || design.is_plain_enough)
     return false;
   const bool losses_count =
       system->costs.lost_write > 0 || std::ranges::any_of(question_.bounds, [](const Bound& bound) {
@@ -345,7 +378,7 @@ bool PlanLeader::turns_to_copies(Design& design) {
       !(losses_count && has_rare_losses(*system, result.summary())) &&
       runs_until_known(*system, campaign, result.summary(), topology.get()) <= kPilotRuns;
   if (design.is_plain_enough) return false;
-  result.begin_copies();
+  result.follow_branches();
   design.verdict = Verdict::open;
   return true;
 }
@@ -397,8 +430,7 @@ void PlanLeader::judge_feasibility(Design& design) {
       const double edge =
           screening ? 0.0 : region(walk, own.tolerance, (1.0 - kByIntervals) * beta_feasible_);
       Side side = walk.sum <= -edge ? Side::below : walk.sum >= edge ? Side::above : Side::open;
-      const bool counts =
-          !screening && runs_that_tell(design.result->outcome(), s, *measure) >= kFewestRuns;
+      const bool counts = !screening && runs_that_tell(*design.result, s, *measure) >= kFewestRuns;
       if (side != Side::open && !counts && strict.side(s, *measure, own.limit) != side) {
         side = Side::open;
       }
@@ -463,8 +495,8 @@ bool PlanLeader::may_be_cheaper(Design& a, Design& b) {
 /// How much more a costs than b in a year, over the blocks that both have: those of one alone may
 /// have had a dear fault that the other was not asked for.
 double PlanLeader::dearer_by(const Design& a, const Design& b) const {
-  // Copies see rare damage that plain runs lack: against plain runs it would seem a saving.
-  const bool are_alike = a.result->series().has_copies() == b.result->series().has_copies();
+  // Branches see rare damage that plain runs lack: against plain runs it would seem a saving.
+  const bool are_alike = a.result->series().has_branches() == b.result->series().has_branches();
   const auto costs_of = [&](const Design& design) -> const std::vector<double>& {
     return are_alike ? design.costs() : design.result->series().plain(0, Compared::cost_per_year);
   };
@@ -517,7 +549,7 @@ void PlanLeader::next_round() {
     }
   }
   const auto go_on = [&](Design& design, std::uint32_t upto) {
-    if (!turns_to_copies(design)) design.result->want(upto);
+    if (!turns_to_branches(design)) design.result->want(upto);
     return design.result->waits();
   };
   const auto further = [](const Design& design) {
@@ -538,7 +570,7 @@ void PlanLeader::next_round() {
       }
     }
   }
-  if (!any && cheapest != nullptr && has_few_copies(cheapest->result->outcome())) {
+  if (!any && cheapest != nullptr && has_few_branches(*cheapest->result)) {
     any = go_on(*cheapest, further(*cheapest));
   }
   if (any) return;

@@ -112,7 +112,8 @@ class PlanLeader final : public Leader {
   /// Returns the number of its checks.
   double add_design(std::size_t number, std::string& currency);
   void judge();
-  bool turns_to_copies(Design& design);
+  bool awaits_check(Design& design);
+  bool turns_to_branches(Design& design);
   void judge_feasibility(Design& design);
   bool judge_odds(Design& design) const;
   void compare_costs();

@@ -23,7 +23,7 @@ struct PlanLeader::Design {
   std::optional<Estimate> strict_cost;  ///< at the confidence of one comparison
   double down = 0.0;                    ///< of the time, its worst service
   std::string missed;                   ///< the objective that decided
-  bool is_plain_enough = false;         ///< it was found to need no copies
+  bool is_plain_enough = false;         ///< plain runs will soon know its downtime and losses
 
   bool works() const { return result != nullptr; }
   void misses(const std::string& measure) { verdict = Verdict::misses, missed = measure; }

@@ -63,16 +63,40 @@ std::optional<TooSmall> too_small(const CompiledDesign& design, const Estimates&
   return why;
 }
 
-/// A design without any downtime in its runs counts as equal to a design whose downtime only copies
-/// could see.
+/// A design without any downtime in its runs counts as equal to a design whose downtime only
+/// rare-event sampling could see.
 double down_beside(const PlannedDesign& design, const PlannedDesign& other) {
   const auto& ours = design.estimates.services;
   const auto& theirs = other.estimates.services;
-  const bool by_copies =
+  const bool by_branches =
       std::ranges::any_of(theirs, [](const auto& s) { return s.runs_with_copies > 0; });
   const bool too_rare = other.unavailability < 0.1 * ours.front().unavailability.high;
-  return design.unavailability == 0 && by_copies && too_rare ? other.unavailability
-                                                             : design.unavailability;
+  return design.unavailability == 0 && by_branches && too_rare ? other.unavailability
+                                                               : design.unavailability;
+}
+
+/// Whether the warnings of a design leave it open that it misses a bound.
+bool is_in_doubt(const PlanQuestion& question, const Estimates& estimates) {
+  const auto may_exceed = [](const Estimate& e, double doubt, const Bound& bound) {
+    return doubt > 0 && e.value + doubt > bound.limit + bound.tolerance;
+  };
+  double lost_doubt = 0.0;
+  for (const GroupEstimates& group : estimates.groups) {
+    if (group.losses && group.losses->counted)
+      lost_doubt += doubt_of(group.losses->seldom, group.losses->lost_writes_per_year);
+  }
+  for (const Bound& bound : question.bounds) {
+    const std::optional<Compared> measure = by_block(bound.measure);
+    for (std::size_t s = 0; measure && s < estimates.services.size(); ++s) {
+      const ServiceEstimates& service = estimates.services[s];
+      const std::optional<Estimate> e = estimate_of(estimates, s, *measure);
+      if (!e || service.part_of || *measure == Compared::outages_per_year) continue;
+      const double doubt =
+          *measure == Compared::lost_writes_per_year ? lost_doubt : doubt_of(service, *e);
+      if (may_exceed(*e, doubt, bound.of(service.name))) return true;
+    }
+  }
+  return false;
 }
 
 void find_front(std::vector<PlannedDesign>& designs) {
@@ -147,7 +171,8 @@ PlanResult PlanLeader::result() const {
     result.effort_s += effort_s(*design->result->compiled().system, design->result->outcome());
   }
   result.chosen = over_ ? chosen_ : best_guess();
-  result.sure = over_ && !gave_out_;
+  result.sure = over_ && !gave_out_ &&
+                !(chosen_ && is_in_doubt(question_, result.designs[*chosen_].estimates));
   result.horizon = designs_.plan_horizon();
   result.cost_tolerance = cost_zone_;
   for (PlannedDesign& planned : result.designs) {

@@ -1,9 +1,10 @@
 #include "studies/study/results.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/seldom.hpp"
+#include "studies/rare_events/branch_summary.hpp"
 #include "studies/stopping.hpp"
 
 namespace nines {
@@ -12,7 +13,9 @@ DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled)
     : DesignResult(std::move(compiled), 0) {
   runs_at_most_ = compiled_->campaign.runs;
   decides_ = true;
-  go_on_plain();
+  outcome_.owes_check = samples_rare_events(compiled_->campaign.sampling);
+  series_.follow_branches();
+  want(compiled_->campaign.precision ? 1 : blocks_at_most());
 }
 
 DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled,
@@ -28,21 +31,27 @@ std::uint32_t DesignResult::blocks_at_most() const {
 
 void DesignResult::want(std::uint32_t blocks) {
   plain_.wanted = std::max(plain_.wanted, std::min(blocks, blocks_at_most()));
-  if (copies_.wanted > 0) copies_.wanted = plain_.wanted;
+  if (follows_branches_ && rare_.wanted > 0) rare_.wanted = std::max(rare_.wanted, plain_.wanted);
 }
 
-void DesignResult::begin_copies() {
-  const CompiledDesign& of = *compiled_;
-  outcome_.in_doubt = doubts(*of.topology, *of.system, of.campaign, summary());
-  has_tried_copies_ = true;
-  copies_.wanted = decides_ ? 1 : plain_.wanted;
+void DesignResult::check_rare_causes() {
+  if (std::exchange(has_begun_check_, true)) return;
+  outcome_.owes_check = true;
+  rare_.wanted = 1;
+}
+
+void DesignResult::follow_branches() {
+  check_rare_causes();
+  follows_branches_ = true;
+  series_.follow_branches();
+  want(plain_.wanted);
 }
 
 std::optional<Assignment> DesignResult::assign(std::uint32_t design, std::uint32_t at_most) {
-  for (Sequence* const of : {&plain_, &copies_}) {
-    // The worker of the first block with copies makes the plan for all.
+  for (Sequence* const of : {&plain_, &rare_}) {
+    // The worker of the first block of branches makes the plan for all.
     const std::uint32_t limit =
-        of == &copies_ && of->merged == 0 ? std::min(1U, of->wanted) : of->wanted;
+        of == &rare_ && of->merged == 0 ? std::min(1U, of->wanted) : of->wanted;
     const auto is_there = [&] { return waiting_.contains(of->first + of->given); };
     of->given = std::max(of->given, of->merged);
     while (of->given < limit && is_there()) ++of->given;
@@ -74,59 +83,82 @@ void DesignResult::add(const StoredBlock& block) {
     if (const auto plain = next_of(plain_)) {
       outcome_.summary.merge(*plain);
       series_.add(system, *plain);
-      if (decides_ && !waits()) judge_plain();
-    } else if (const auto copies = next_of(copies_); !copies) {
-      return;
-    } else if (copies->runs == 0) {
-      copies_.wanted = 0;
-      if (decides_) go_on_plain();
+    } else if (const auto rare = next_of(rare_)) {
+      add_branch_block(*rare);
     } else {
-      add_copies(outcome_, *copies);
-      series_.add_copies(system, *copies);
-      if (decides_ && !waits()) judge_copies();
+      return;
     }
+    if (decides_ && !waits()) decide();
   }
+}
+
+void DesignResult::add_branch_block(const RunsSummary& block) {
+  const System& system = *compiled_->system;
+  if (block.runs == 0) {
+    rare_.wanted = 0;
+    outcome_.owes_check =
+        outcome_.owes_check && !can_sample_rare_events(system, compiled_->campaign);
+    return;
+  }
+  merge_branch_block(outcome_, block);
+  series_.add_branches(system, block);
+  if (outcome_.owes_check && rare_.merged == rare_.wanted && is_check_open(outcome_)) {
+    rare_.wanted = static_cast<std::uint32_t>(next_look(rare_.merged));
+  }
+}
+
+bool DesignResult::is_finished_by_older_release(const Store& store, std::uint32_t design) const {
+  if (!outcome_.owes_check || !store.stopped_by(design)) return false;
+  return !store.has_block(design, kFirstBranchBlock);
 }
 
 void DesignResult::add_all(const Store& store, std::uint32_t design) {
   store.laws_of(design,
                 [&](const std::string& laws) { add_laws(laws, compiled_->system->services); });
+  const bool is_older = is_finished_by_older_release(store, design);
+  if (is_older) {  // it stays finished, with all its blocks
+    decides_ = outcome_.owes_check = false;
+    rare_.first = kFirstOlderBranchBlock;
+    plain_.wanted = rare_.wanted = kFirstOlderBranchBlock;
+  }
   store.blocks_of(design, [&](const StoredBlock& block) { add(block); });
+  if (!is_older) return;
+  plain_.wanted = rare_.wanted = 0;
+  outcome_.stopped_by =
+      store.stopped_by(design) == "precision" ? StoppedBy::precision : StoppedBy::runs;
+  done_ = true;
 }
 
-void DesignResult::go_on_plain() {
-  const bool by_looks = compiled_->campaign.precision.has_value();
-  if (outcome_.stopped_by != StoppedBy::precision)
-    want(by_looks ? static_cast<std::uint32_t>(next_look(plain_.merged)) : blocks_at_most());
-  done_ = !waits();
-}
-
-/// As `run_campaign` does.
-void DesignResult::judge_plain() {
+void DesignResult::decide_without_branches() {
   const auto& [topology, system, campaign, warm_up] = *compiled_;
   std::uint64_t look = next_look(0);
   while (look < plain_.merged) look = next_look(look);
-  if (campaign.precision && look == plain_.merged &&
-      precise_enough(*system, campaign, summary(), topology.get())) {
+  const bool is_at_look = campaign.precision && look == plain_.merged;
+  if (outcome_.owes_check && !has_begun_check_) {
+    const bool is_pilot_done =
+        plain_.merged == blocks_at_most() || is_pilot_over(*system, summary()) ||
+        (is_at_look && precise_enough(*system, campaign, summary(), topology.get()));
+    if (is_pilot_done) return check_rare_causes();
+  } else if (is_at_look && is_precise(*system, campaign, outcome_, topology.get())) {
     outcome_.stopped_by = StoppedBy::precision;
-    done_ = has_tried_copies_ || !wants_copies_for_losses(*system, campaign, summary());
-    if (!done_) begin_copies();
     return;
   }
-  if (!is_pilot_over_ && is_pilot_over(*system, summary())) {
-    is_pilot_over_ = true;
-    if (wants_copies(*system, campaign, summary(), topology.get())) return begin_copies();
-  }
-  go_on_plain();
+  want(static_cast<std::uint32_t>(next_look(plain_.merged)));
 }
 
-void DesignResult::judge_copies() {
+/// Follows the same rules as `run_campaign`.
+void DesignResult::decide() {
   const Campaign& campaign = compiled_->campaign;
-  if (has_enough_copies(*compiled_->system, campaign, outcome_)) {
-    if (campaign.precision) outcome_.stopped_by = StoppedBy::precision;
-  } else {
-    copies_.wanted = static_cast<std::uint32_t>(next_look(copies_.merged));
-    if (campaign.precision) copies_.wanted = std::min(copies_.wanted, blocks_at_most());
+  if (!outcome_.branches) {
+    decide_without_branches();
+  } else if (const NextRuns next = next_runs(*compiled_->system, campaign, outcome_);
+             next == NextRuns::plain) {
+    want(static_cast<std::uint32_t>(next_look(plain_.merged)));
+  } else if (next == NextRuns::rare) {
+    rare_.wanted = static_cast<std::uint32_t>(next_look(rare_.merged));
+    if (campaign.precision) rare_.wanted = std::min(rare_.wanted, blocks_at_most());
+  } else if (campaign.precision) {
+    outcome_.stopped_by = StoppedBy::precision;
   }
   done_ = !waits();
 }

@@ -16,7 +16,7 @@ namespace nines {
 class DesignResult {
  public:
   explicit DesignResult(std::shared_ptr<const CompiledDesign> compiled);
-  /// The caller decides which blocks this design gets: see `want` and `begin_copies`.
+  /// The caller decides which blocks this design gets: see `want` and `check_rare_causes`.
   DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t runs_at_most);
 
   /// Adds a block, and all that waited for it.
@@ -41,11 +41,16 @@ class DesignResult {
   /// Blocks that must be there before anything is decided anew, and that no worker has been given.
   std::optional<Assignment> assign(std::uint32_t design, std::uint32_t at_most);
   /// Whether such blocks are still to come.
-  bool waits() const { return plain_.merged < plain_.wanted || copies_.merged < copies_.wanted; }
-  /// Asks for so many blocks in all: of plain runs, and as many with copies once these have begun.
+  bool waits() const { return plain_.merged < plain_.wanted || rare_.merged < rare_.wanted; }
+  /// Asks for so many blocks of plain runs in all, and after `follow_branches` for as many others.
   void want(std::uint32_t blocks);
-  void begin_copies();
-  bool has_tried_copies() const { return has_tried_copies_; }
+  /// Asks for rare-event sampling until the rare causes are checked.
+  void check_rare_causes();
+  bool has_begun_check() const { return has_begun_check_; }
+  /// Makes `series` follow the blocks of rare-event sampling, which then keep up with the plain
+  /// ones.
+  void follow_branches();
+  bool follows_branches() const { return follows_branches_; }
 
  private:
   /// The blocks of one kind, numbered from `first`.
@@ -56,9 +61,10 @@ class DesignResult {
     std::uint32_t wanted = 0;
   };
   std::shared_ptr<const RunsSummary> next_of(Sequence& sequence);
-  void judge_plain();
-  void judge_copies();
-  void go_on_plain();
+  void add_branch_block(const RunsSummary& block);
+  bool is_finished_by_older_release(const Store& store, std::uint32_t design) const;
+  void decide();
+  void decide_without_branches();
 
   std::shared_ptr<const CompiledDesign> compiled_;
   std::uint64_t runs_at_most_;
@@ -66,10 +72,10 @@ class DesignResult {
   Outcome outcome_;
   BlockSeries series_;
   Sequence plain_;
-  Sequence copies_{.first = kFirstBlockWithCopies};
+  Sequence rare_{.first = kFirstBranchBlock};
   std::map<std::uint32_t, StoredBlock> waiting_;
-  bool is_pilot_over_ = false;
-  bool has_tried_copies_ = false;
+  bool has_begun_check_ = false;
+  bool follows_branches_ = false;
   bool done_ = false;
 };
 

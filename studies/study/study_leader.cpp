@@ -131,7 +131,7 @@ void StudyLeader::take(std::vector<StoredBlock> blocks) {
   Design& design = states_[d];
   CHECK(design.begun && !design.done, "block of design {}", d);
   for (const StoredBlock& block : blocks) {
-    progress_.blocks_done += block.block < kFirstBlockWithCopies ? 1 : 0;
+    progress_.blocks_done += block.block < kFirstBranchBlock ? 1 : 0;
     progress_.runs_done += block.runs;
     if (design.result) {
       design.result->add(block);

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "tests/places.hpp"
-#include "tests/studies/by_copies.hpp"
+#include "tests/studies/by_branches.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -47,7 +47,7 @@ void known_to_one_percent(benchmark::State& state, const std::string& text) {
   for (auto _ : state) {
     ++campaign.seed;
     const Estimate u =
-        test::by_copies(*loaded.topology, *system, campaign).services[0].unavailability;
+        test::by_branches(*loaded.topology, *system, campaign).services[0].unavailability;
     state.counters["unavailable"] = u.value;
     state.counters["half_width"] = 0.5 * (u.high - u.low) / u.value;
   }

@@ -8,6 +8,7 @@
 #include <boost/math/distributions/normal.hpp>
 #include <boost/math/quadrature/gauss_kronrod.hpp>
 
+#include "engine/base/hash.hpp"
 #include "engine/chance/arithmetic.hpp"
 #include "engine/chance/distribution.hpp"
 #include "engine/chance/lanes.hpp"
@@ -274,6 +275,26 @@ TEST(EndsWithin, KeepsItsDigits) {
   EXPECT_EQ(ends_within(*deterministic(5.0), 1.0, 2.0), 0.0);
   EXPECT_EQ(ends_within(*deterministic(5.0), 4.0, 2.0), 1.0);
   EXPECT_EQ(end_within(*deterministic(5.0), 4.0, 2.0, 0.3), 1.0);
+}
+
+/// Draws from the proposal half of the time, as branches do, and weights by the likelihood ratio.
+TEST(TailProposal, EstimatesProbabilitiesOfOneInAMillion) {
+  const LawPtr rare_part = mixture({{1.0 - 1e-6, exponential(1.0)}, {1e-6, exponential(1e4)}});
+  for (const LawPtr& law : {exponential(1.0), weibull(0.5, 1.0), rare_part}) {
+    const double far_s = law->quantile_of_complement(5e-7);
+    constexpr int kTailDraws = 100'000;
+    double all = 0.0;
+    double beyond = 0.0;
+    for (std::uint64_t i = 0; i < kTailDraws; ++i) {
+      const DrawFrom from = i % 2 == 0 ? DrawFrom::law : DrawFrom::tail_proposal;
+      const TailDraw draw = law->draw_for_tail(0.0, mix(i), from);
+      const double weight = 1.0 / (0.5 + 0.5 * draw.proposal_ratio) / kTailDraws;
+      all += weight;
+      if (draw.value_s > far_s) beyond += weight;
+    }
+    EXPECT_NEAR(all, 1.0, 0.01) << law->text();
+    EXPECT_NEAR(beyond, 5e-7, 5e-8) << law->text();
+  }
 }
 
 TEST(Never, DoesNotHappen) {

@@ -10,7 +10,7 @@
 #include "studies/exact.hpp"
 #include "studies/seldom.hpp"
 #include "tests/files.hpp"
-#include "tests/studies/by_copies.hpp"
+#include "tests/studies/by_branches.hpp"
 #include "tests/support.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
@@ -233,10 +233,10 @@ INSTANTIATE_TEST_SUITE_P(Intervals, Seldom,
                                          "capacity-n-plus-2", "ceph-pools", "three-of-everything"),
                          test_name);
 
-/// Runs with copies that end as soon as the downtime is known to 10 %, beside the chain.
-class Copies : public testing::TestWithParam<std::string> {};
+/// Rare-event sampling that ends as soon as the downtime is known to 10 %, beside the chain.
+class Branches : public testing::TestWithParam<std::string> {};
 
-TEST_P(Copies, CoverWhatTheChainSays) {
+TEST_P(Branches, CoverWhatTheChainSays) {
   const Topology topology = *load_topology_file(library_path(GetParam())).topology;
   const auto system = compile(topology, Laws::memoryless);
   ExactQuestion question;
@@ -251,7 +251,7 @@ TEST_P(Copies, CoverWhatTheChainSays) {
     e.seed = static_cast<std::uint64_t>(seed);
     e.precision = kKnown;
     e.threads = 1;
-    const Estimate u = by_copies(topology, *system, e).services[0].unavailability;
+    const Estimate u = by_branches(topology, *system, e).services[0].unavailability;
     low += u.high < truth ? 1 : 0;
     high += u.low > truth ? 1 : 0;
   }
@@ -263,7 +263,7 @@ TEST_P(Copies, CoverWhatTheChainSays) {
   EXPECT_LE(share, 0.99);
 }
 
-INSTANTIATE_TEST_SUITE_P(Intervals, Copies,
+INSTANTIATE_TEST_SUITE_P(Intervals, Branches,
                          testing::Values("active-active", "active-standby", "etcd-five",
                                          "glusterfs-replica", "haproxy-keepalived",
                                          "mongodb-replica-set", "n-plus-one-standby", "raid-6",

@@ -5,11 +5,40 @@
 #include "engine/base/lists.hpp"
 #include "studies/cli/summary/teller.hpp"
 #include "studies/input_effects.hpp"
+#include "studies/stopping.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
 namespace nines::cli {
 namespace {
+
+std::string warning_text(const Wording& say, const SeldomSeen& warning) {
+  const std::string cause = blamed_name(warning.names);
+  const bool is_of_losses = nines::is_of_losses(warning.measure);
+  const std::string figure = is_of_losses ? say("losses", "데이터 손실")
+                             : warning.measure == "unavailability"
+                                 ? say("downtime", "중단 시간")
+                                 : say("failed requests", "요청 실패");
+  if (warning.reason == SeldomSeen::Reason::not_sampled) {
+    return say("Sampled too rarely: {}. The range of the {} includes its possible harm",
+               "표본이 부족함: {}. {}의 범위에 가능한 피해를 포함함", cause, figure);
+  }
+  if (warning.reason == SeldomSeen::Reason::disagreement) {
+    return say(
+        "Plain runs and rare-event sampling disagree on {}. The range of the {} spans both",
+        "일반 실행과 희귀 이벤트 표본 추출의 결과가 다름: {}. {}의 범위는 두 결과를 모두 포함함",
+        cause, figure);
+  }
+  if (is_of_losses) {
+    return say(
+        "Rare, large losses of {} may be missing, so that their range is too narrow: simulate more "
+        "runs",
+        "{}의 드물고 큰 손실이 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요", cause);
+  }
+  return say(
+      "Rare, long outages may be missing ({}), so that the range is too narrow: simulate more runs",
+      "드물고 긴 장애({})가 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요", cause);
+}
 
 /// Why the runs tell less than they seem to; empty: they do not.
 std::string weakness_of_runs(const Teller& teller) {
@@ -23,10 +52,21 @@ std::string weakness_of_runs(const Teller& teller) {
   if (teller.report.campaign.precision && stopped_by != StoppedBy::precision) {
     parts.push_back(say("--precision was not reached", "--precision에 도달하지 못함"));
   }
-  if (std::ranges::any_of(teller.services, [](const auto* s) { return is_too_narrow(*s); })) {
+  std::vector<SeldomSeen> of_outages;
+  for (const ServiceEstimates* const s : teller.services)
+    of_outages.insert(of_outages.end(), s->seldom.begin(), s->seldom.end());
+  if (!of_outages.empty()) {
+    parts.push_back(warning_text(say, of_outages.front()));
+  } else if (std::ranges::any_of(teller.services,
+                                 [](const auto* s) { return is_too_narrow(*s); })) {
     parts.push_back(say(
         "Rare, long outages may be missing, so that the range is too narrow: simulate more runs",
         "드물고 긴 장애가 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요"));
+  }
+  for (const GroupEstimates& group : teller.report.estimates.groups) {
+    if (warnings_of(group).empty()) continue;
+    parts.push_back(warning_text(say, warnings_of(group).front()));
+    break;
   }
   return joined(parts, ". ");
 }

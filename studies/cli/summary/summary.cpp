@@ -20,8 +20,9 @@ std::string runs_of(const Teller& teller) {
           : say("{0} of {1}", "{3} 실행 {2}회", counted(runs, "run"),
                 span(report.campaign.horizon_s), grouped(runs),
                 say.time(report.campaign.horizon_s));
-  return plain +
-         (report.outcome.copies ? say(" and rare-event sampling", ", 희귀 이벤트 표본 추출") : "");
+  return plain + (report.outcome.branches
+                      ? say(" and rare-event sampling", ", 희귀 이벤트 표본 추출")
+                      : "");
 }
 
 SummaryLine next_line(const Teller& teller) {

@@ -1,0 +1,63 @@
+// Rare-event sampling: estimates harm (downtime, failed requests, lost data) that is too rare for
+// plain Monte Carlo, by splitting and importance sampling [1].
+//
+// Short branches are split off an ordinary run, the trunk, in two kinds of places:
+//  - after an onset: a component fails or enters maintenance, a surge begins, a spare is ordered;
+//  - before a rare draw, which the branch forces: a rare failure, an unlikely outcome or a time
+//    from the far tail of its distribution (rare_draws.hpp).
+//
+// A branch then forces other parts of a failure set to fail while the first is still impaired. Its
+// weight is multiplied at each forcing step by the likelihood ratio
+//
+//   L = 1 / (d + (1 - d) * sum_i a_i * I_i / p_i)
+//
+// With probability d the step forces nothing (a defensive mixture [2], so L <= 1/d); otherwise it
+// forces candidate failure i with probability a_i. p_i is the unforced probability that i occurs in
+// its time window; I_i is 1 if i is now scheduled in that window, else 0. Biased times and outcomes
+// contribute their own ratios (biased_draws.hpp). Each harm has one owner, the trunk or the
+// branches of one moment, so nothing is counted twice (attribution/account.hpp).
+//
+// [1] Nicola, Shahabuddin and Nakayama, "Techniques for fast simulation of models of highly
+//     dependable systems", IEEE Transactions on Reliability 50(3), 2001.
+// [2] Hesterberg, "Weighted average importance sampling and defensive mixture distributions",
+//     Technometrics 37(2), 1995.
+#pragma once
+
+#include <memory>
+
+#include "studies/campaign.hpp"
+
+namespace nines {
+
+/// The failure sets to force and the number of branches to start. A plan holds no reference to the
+/// `System`, so it can be cached.
+struct BranchPlan;
+class FailureSets;
+
+/// Returns false if
+///  - components times services exceeds 30,000;
+///  - a time to failure has no exact CDF (it is a `sum(...)` or follows the calendar);
+///  - a steady-state run uses the calendar, and its horizon is neither whole weeks, nor a year, nor
+///    100 times the longest mean repair time.
+bool can_sample_rare_events(const System& system, const Campaign& campaign);
+
+/// Searches for failure sets, then tunes the number of branches in pilot runs. If `topology` is not
+/// null, its small minimal cut sets seed the search.
+///
+/// Returns null if cancelled, if `can_sample_rare_events` is false, or if there is nothing to
+/// force: no failure set of two or more parts, and no rare draw.
+std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
+                                                const WarmUp& warm_up, const Topology* topology,
+                                                const std::atomic<bool>& cancelled);
+/// Builds a plan from the given failure sets, with no search and no pilot runs.
+std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
+                                                FailureSets sets);
+
+/// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of
+/// a slow model holds fewer than `kRunsPerBlock` runs. `system` and `campaign` must outlive the
+/// worker.
+std::unique_ptr<BlockWorker> make_worker(const System& system, const Campaign& campaign,
+                                         const WarmUp& warm_up,
+                                         std::shared_ptr<const BranchPlan> plan);
+
+}  // namespace nines
