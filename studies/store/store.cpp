@@ -391,6 +391,7 @@ Store Store::create(const std::string& path, const LoadedStudy& loaded, const Sh
     open->set("input_hash", loaded.base->topology->input_hash);
     open->set("shard", fmt::format("{}/{}", shard.i, shard.of));
     if (!texts.ends_in_doubt) open->set("precise", "past doubt");
+    if (texts.warnings_widen_differences) open->set("differences", "widened by warnings");
     if (texts.plan_seed ? !texts.plain : samples_rare_events(study.campaign.sampling)) {
       open->set("copies", "where outages are rare");
     }
@@ -473,6 +474,7 @@ StudyTexts Store::texts() const {
   for (const auto& [key, text] : kStudyTexts) texts.*text = open_->value(key);
   texts.ends_in_doubt = !open_->has("precise");
   texts.plain = !open_->has("copies");
+  texts.warnings_widen_differences = open_->has("differences");
   if (open_->has("plan"))
     texts.plan_seed = std::strtoull(open_->value("plan").c_str(), nullptr, 10);
   Statement file = open_->prepare("SELECT name, content FROM file");

@@ -9,6 +9,23 @@
 
 namespace nines {
 
+namespace {
+
+Estimates without_warnings(Estimates estimates) {
+  for (ServiceEstimates& service : estimates.services) {
+    service.seldom.clear();
+    service.explained = true;
+    service.carried_by_runs = kNever;
+    service.unlisted_share = {0.0, 0.0, 0.0};
+  }
+  for (GroupEstimates& group : estimates.groups) {
+    if (group.losses) group.losses->seldom.clear();
+  }
+  return estimates;
+}
+
+}  // namespace
+
 StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
                       const std::function<void(const AnsweredDesign&, const DesignResult&)>& each) {
   if (const Shard shard = store.shard(); shard.of > 1) {
@@ -19,6 +36,7 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
   }
   // A check of plain runs takes some tenths of a second, at each export.
   constexpr std::size_t kMostChecked = 16;
+  const bool widens = store.texts().warnings_widen_differences;
   StudyAnswer answer;
   std::unique_ptr<DesignResult> first;
   Estimates first_estimates;
@@ -41,7 +59,7 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
     if (design.runs > 0) {
       const CompiledDesign& of = result->compiled();
       design.estimates = result->estimates();
-      if (design.complete && designs.size() <= kMostChecked) {
+      if (widens && design.complete && designs.size() <= kMostChecked) {
         warn_of_rare_causes(*of.topology, *of.system, of.campaign, result->outcome(),
                             design.estimates);
       } else {
@@ -49,16 +67,17 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
                          design.estimates);
       }
     }
+    const Estimates compared = widens ? design.estimates : without_warnings(design.estimates);
     if (first && design.runs > 0 && first->blocks() > 0) {
       design.differences =
           differences({*first->compiled().system, first_estimates, first->series()},
-                      {*result->compiled().system, design.estimates, result->series()},
+                      {*result->compiled().system, compared, result->series()},
                       designs.study().campaign.confidence);
     }
     if (each) each(design, *result);
     if (!first) {
       first = std::move(result);
-      first_estimates = design.estimates;
+      first_estimates = compared;
     }
   }
   tell_alike(answer.designs);

@@ -76,7 +76,9 @@ struct StudyTexts {
   std::string catalogue_text;
   NamedFiles files;            ///< that the topology and its designs name
   bool ends_in_doubt = false;  ///< see Campaign; of stores from before it went on
-  bool plain = false;  ///< no runs with copies: by --plain, or of stores from before there were any
+  bool plain = false;  ///< no rare-event sampling: by --plain, or of stores from before it existed
+  /// False for stores of earlier releases, whose exports must stay as they were.
+  bool warnings_widen_differences = true;
   /// The seed of a plan, whose runs are not those of a study. None: the texts are of a study.
   std::optional<std::uint64_t> plan_seed;
 };

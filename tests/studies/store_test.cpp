@@ -314,6 +314,35 @@ TEST(Stores, KeepTheRuleByWhichTheyStop) {
   EXPECT_TRUE(ends_in_doubt());
 }
 
+/// The runs have seen no fire. A store of an earlier release keeps the interval that it had.
+TEST(Stores, WidenDifferencesByWarningsUnlessTheyAreOlder) {
+  const auto is_sure = [](bool is_new) {
+    StudyTexts texts;
+    texts.path = "test.yaml";
+    texts.topology_path = "base.yaml";
+    texts.text = R"(nines-study: 1
+topology: base.yaml
+runs: 640
+factors: {repair: {path: components.n.failures.crash.mttr, values: [2s, 3s]}})";
+    texts.topology_text = R"(nines: 1
+components:
+  users: {kind: client}
+  n: {kind: node, failures: {crash: {mttf: 9d, mttr: 2s}, fire: {mttf: 200000y, mttr: 200d}}}
+groups: {g: {policy: active_active, members: n}}
+services: {s: {from: users, through: g}})";
+    texts.warnings_widen_differences = is_new;
+    const LoadedStudy loaded = load_study(std::move(texts));
+    const test::Folder folder;
+    Store store = Store::create(folder / "x.db", loaded, {});
+    CompiledDesigns designs(loaded);
+    StudyLeader leader(designs, &store, {}, {});
+    EXPECT_TRUE(run_on_threads(leader, designs, 1, std::atomic<bool>(false)));
+    return answer_of(designs, store).designs.at(1).differences.front().sure();
+  };
+  EXPECT_FALSE(is_sure(true));
+  EXPECT_TRUE(is_sure(false));
+}
+
 /// What leaves a process comes back the same, for every topology of the library.
 TEST(Summaries, AreTheSameAfterAWayAsBytes) {
   for (const std::string& name : library_names()) {
