@@ -307,7 +307,7 @@ void Forcing::force(double natural) {
   choices_.clear();
   dormant_share_ = 0.0;
   const double soon_s = next_timer_s();
-  // What is likely anyway need not be forced: a copy that then does without would count too much.
+  // What is likely anyway need not be forced: a branch without it would weigh too much.
   double squares = 0.0;
   for (std::size_t i = 0; i < gap_count_; ++i) squares += add_choices(gaps_[i], soon_s);
   if (squares > 0)
@@ -316,7 +316,7 @@ void Forcing::force(double natural) {
     natural = std::max(
         natural, kNaturalIfDormant * dormant_share_ / std::max(dormant_share_, choices_.total()));
   }
-  // What may come later needs copies in which nothing has come before.
+  // What may come later needs branches in which nothing has come before.
   const double later = (1.0 - kNatural) * after_s_ / (after_s_ + lasts_s_);
   const bool is_harmed = is_down || complete_ >= 0.1 * open_;
   if (!(choices_.total() > 0) || may_empty_stock())
@@ -397,7 +397,7 @@ void Forcing::force_use_of_spares() {
   if (natural < 1.0) harm_.reweight(now_s, choices_.make(natural, next_address()));
 }
 
-/// Copies that a choice leaves alone count several times. So a further failure leads to a choice
+/// Branches in which a step forces nothing weigh more. So a further failure leads to a choice
 /// only if it opens a prospect, and only within its own window: an earlier choice stands beyond
 /// that.
 void Forcing::look() {

@@ -593,7 +593,7 @@ void Store::merge(const Store& other) {
   }
   if (open_->has("copies") != other.open_->has("copies")) {
     throw StoreError(
-        fmt::format("{}: of this part and the first, one has runs with copies and one has none\n"
+        fmt::format("{}: of this part and the first, one has rare-event sampling and one has none\n"
                     "hint: run all parts alike; parts of earlier releases go with --plain",
                     other.path()));
   }

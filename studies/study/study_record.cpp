@@ -141,7 +141,7 @@ Record make_study_record() {
            "Combinations of levels that become designs. Default: all."),
        count("runs", static_cast<double>(kMostRunsOfDesign), "", "",
              "Number of runs of each design, in blocks of 64; with `precision` the "
-             "largest number. Default: 10,000, and runs with copies where outages are rare."),
+             "largest number. Default: up to 10,000, then rare-event sampling."),
        precision,
        word("precision_of", words_for_measures(), "Measure that `precision` applies to."),
        quantity("horizon", Dimension::duration,
