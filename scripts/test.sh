@@ -78,7 +78,7 @@ fuzz() {
 timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
 timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
   reference_tests solver_tests models_tests studies_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
-  drawing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
+  verdict_tests drawing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
 timed "statistics, studies, commands, front end, installation" suite build/release \
   -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'

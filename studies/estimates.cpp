@@ -6,9 +6,10 @@
 #include <functional>
 #include <limits>
 
+#include "engine/base/interrupted.hpp"
 #include "models/measures/close_look.hpp"
 #include "models/mechanisms/experiment.hpp"
-#include "models/mechanisms/queueing_crew.hpp"
+#include "studies/blame.hpp"
 #include "studies/cost_estimates.hpp"
 #include "studies/measures.hpp"
 #include "studies/objectives.hpp"
@@ -17,7 +18,6 @@ namespace nines {
 namespace {
 
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
-constexpr std::size_t kMostBlamed = 50;
 constexpr double kTimesTheWarning = 3.0;  // a warning gives only the order of magnitude
 constexpr std::size_t kMostCounts = 64;   // of the law of the number of outages
 
@@ -144,29 +144,6 @@ Estimate response_quantile(const ResponseWeights& weights, const ResponseBook& b
   const double error = std::sqrt(squares * seen / (seen - 1.0)) / total;
   const double half = t_quantile_upper(confidence, seen - 1.0) * error;
   return {value, time_of(p - half), time_of(p + half)};
-}
-
-template <class Key, class Names>
-std::vector<BlameShare> blame(const std::map<Key, PairSums>& parts, const PairSums& whole,
-                              std::uint64_t runs_with, double confidence, Names names) {
-  double least = 0.0;  // of what is told
-  if (parts.size() > kMostBlamed) {
-    std::vector<double> all;
-    for (const auto& [key, sums] : parts) all.push_back(sums.x);
-    const auto last = all.begin() + static_cast<std::ptrdiff_t>(kMostBlamed) - 1;
-    std::nth_element(all.begin(), last, all.end(), std::greater<>());
-    least = *last;
-  }
-  std::vector<BlameShare> shares;
-  for (const auto& [key, sums] : parts) {
-    if (sums.x < least) continue;
-    shares.push_back({names(key), part_of(sums, whole.x, whole.xx, runs_with, confidence)});
-  }
-  std::ranges::stable_sort(shares, [](const BlameShare& a, const BlameShare& b) {
-    return a.share.value > b.share.value;
-  });
-  if (shares.size() > kMostBlamed) shares.resize(kMostBlamed);
-  return shares;
 }
 
 std::optional<DelayEstimate> delay_of(const PairSums& sums, const Spans& spans, double confidence,
@@ -394,60 +371,6 @@ FigureEstimate in_service_hours(const System& system, const RunsSummary& summary
           {}};
 }
 
-/// Blocks of earlier releases tell causes alone. Added up, these leave out that several may strike
-/// in one run, so that the interval is a little too narrow.
-std::map<std::uint32_t, PairSums> down_by_origin(const Model& model,
-                                                 const ServiceSummary& service) {
-  std::map<std::uint32_t, PairSums> by_origin;
-  double told = 0.0;
-  if (const auto found = service.figures.find(kDownByOrigin); found != service.figures.end()) {
-    by_origin = found->second;
-  }
-  for (const auto& [origin, sums] : by_origin) told += sums.x;
-  if (told >= (1.0 - 1e-9) * service.down.x) return by_origin;
-  by_origin.clear();
-  for (const auto& [slot, sums] : service.by_cause) {
-    by_origin[model.origin_of(SlotId(slot))].merge(sums);
-  }
-  return by_origin;
-}
-
-int place_of(const std::string& work) {
-  int state = static_cast<int>(WorkState::unnoticed);
-  while (name_of(WorkState(state)) != work) ++state;
-  return state;
-}
-
-/// What took the service down, what kept it down, and what failed its requests.
-void blame_all(const System& system, const CompiledService& compiled, const ServiceSummary& service,
-               double confidence, ServiceEstimates& out) {
-  const Model& model = *system.model;
-  const auto cause_of = [&](std::uint32_t slot) {
-    const auto id = SlotId(slot);
-    return std::vector<std::string>{id == kNone<SlotId> ? "before the start" : model.slot_name(id)};
-  };
-  const std::uint64_t with = service.runs_with_downtime;
-  out.by_cause = blame(service.by_cause, service.down, with, confidence, cause_of);
-  out.by_origin =
-      blame(down_by_origin(model, service), service.down, with, confidence,
-            [&](std::uint32_t origin) { return std::vector<std::string>{model.origins[origin]}; });
-  if (const auto waits = service.figures.find(kDownByWork); waits != service.figures.end()) {
-    out.by_work = blame(waits->second, service.down, with, confidence, [](std::uint32_t state) {
-      return std::vector<std::string>{std::string(name_of(WorkState(state)))};
-    });
-    // As they follow one another.
-    std::ranges::sort(out.by_work, [](const BlameShare& a, const BlameShare& b) {
-      return place_of(a.names.front()) < place_of(b.names.front());
-    });
-  }
-  out.by_set = blame(service.by_set, service.down, with, confidence,
-                     [&](const CutSet& set) { return cut_names(model, compiled, set); });
-  if (const auto failed = service.figures.find(kFailedByCause); failed != service.figures.end()) {
-    out.failed_by_cause =
-        blame(failed->second, service.unserved, service.unserved.added, confidence, cause_of);
-  }
-}
-
 /// How downtime, outages and the time between them are spread.
 void add_quantiles(const RunsSummary& summary, const ServiceSummary& service, double confidence,
                    double per_year, ServiceEstimates& out) {
@@ -479,6 +402,7 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   ServiceEstimates out;
   out.name = compiled.name;
   out.part_of = compiled.part_of;
+  out.counts_failed_requests = compiled.counts_failed_requests;
   out.until_first_outage = campaign.questions.until_first_outage;
   if (service.first.added > 0) estimate_first(campaign, summary, service, out);
   out.no_outage = share(runs - static_cast<double>(service.runs_with_outage), runs, confidence);
@@ -527,7 +451,7 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
       out.figures.push_back(in_service_hours(system, summary, service, counted_s, confidence));
     }
   }
-  if (detail != Detail::means) blame_all(system, compiled, service, confidence, out);
+  if (detail != Detail::means) add_blame(system, compiled, service, confidence, out);
   return out;
 }
 
@@ -585,21 +509,22 @@ double doubt_of(const ServiceEstimates& s, const Estimate& figure) {
 
 std::vector<std::string> single_points_of(const ServiceEstimates& s) {
   std::vector<std::string> names;
-  for (const FigureEstimate& figure : s.figures) {
-    if (figure.measure->key != "time_at_risk") continue;
-    for (const auto& [name, share] : figure.parts) {
-      if (share.value > 0.9 * s.availability.value) names.push_back(name);
-    }
-    std::ranges::sort(names);
-    return names;
-  }
-  // Of a large topology the time at risk is not known: what has kept it down alone is.
-  for (const BlameShare& set : s.by_set) {
-    const std::string& name = set.names.front();
-    if (set.names.size() == 1 && name.find(' ') == std::string::npos && name != kLoadAlone)
-      names.push_back(name);
-  }
+  if (!s.single_failures) return names;
+  for (const ProvenPoint& point : s.single_failures->single_points) names.push_back(point.name);
   return names;
+}
+
+void add_single_failures(const Prepared& topology, Estimates& estimates,
+                         const std::atomic<bool>* interrupted) {
+  if (estimates.services.empty()) return;
+  try {
+    std::vector<SingleFailures> all = simulate_single_failures(topology, interrupted);
+    auto next = all.begin();
+    for (ServiceEstimates& service : estimates.services) {
+      if (!service.part_of) service.single_failures = std::move(*next++);
+    }
+  } catch (const Interrupted&) {  // the estimates are worth keeping without them
+  }
 }
 
 double runs_past_doubt(const ServiceEstimates& s, double horizon_s) {
@@ -629,11 +554,18 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
   for (std::size_t i = 0; i < system.services.size(); ++i) {
     estimates.services.push_back(estimate_service(system, campaign, summary, i, detail));
   }
+  std::map<std::size_t, std::size_t> place_of_group;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     if (!system.groups[g].tells() || campaign.questions.until_first_outage) continue;
+    place_of_group[g] = estimates.groups.size();
     estimates.groups.push_back(estimate_group(system.groups[g], summary.groups[g], summary,
                                               campaign.confidence, estimates.assumed_repair_s,
                                               detail));
+  }
+  for (std::size_t i = 0; i < system.services.size(); ++i) {
+    for (const std::size_t g : system.services[i].groups) {
+      if (place_of_group.contains(g)) estimates.services[i].groups.push_back(place_of_group[g]);
+    }
   }
   if (system.costs.any() && !campaign.questions.until_first_outage) {
     estimates.costs =

@@ -8,6 +8,7 @@
 
 #include "studies/by_run.hpp"
 #include "studies/campaign.hpp"
+#include "studies/single_failures.hpp"
 
 namespace nines {
 
@@ -99,6 +100,7 @@ struct GroupEstimates {
 struct BlameShare {
   std::vector<std::string> names;  ///< of a cause: one, "web-1/software"; of a set: its components
   Estimate share;                  ///< of the downtime
+  std::string origin = {};         ///< of a cause: "hardware", "releases"
 };
 
 struct ServiceEstimates {
@@ -150,6 +152,14 @@ struct ServiceEstimates {
   std::vector<BlameShare> by_work;          ///< of a crew that is waited for: "unnoticed"
   std::vector<BlameShare> failed_by_cause;  ///< the same of failed requests
   std::vector<BlameShare> by_set;
+  /// What is too small for these lists, without confidence intervals. Equal parts may add up.
+  struct Minor {
+    std::vector<BlameShare> by_cause, failed_by_cause, by_set;
+  } minor;
+  /// Of a whole service, once `add_single_failures` has been called.
+  std::optional<SingleFailures> single_failures;
+  std::vector<std::size_t> groups;      ///< that it uses; indices into `Estimates::groups`
+  bool counts_failed_requests = false;  ///< against its availability objective
   std::vector<SeldomSeen> seldom;
   bool explained = false;  ///< its cut sets or rare-event sampling show that nothing is unseen
   /// What events add that the plain runs have probably missed, as rare-event sampling measured it.
@@ -191,16 +201,25 @@ inline bool is_too_narrow(const ServiceEstimates& s) {
 /// its service or group. Returns 0 without a warning. No verdict may rest on less than this margin.
 double doubt_of(const std::vector<SeldomSeen>& warnings, const Estimate& figure);
 double doubt_of(const ServiceEstimates& s, const Estimate& figure);
-/// The components of which each takes the service down whenever it fails.
+/// Returns the names of its single points of failure: see single_failures.hpp.
 std::vector<std::string> single_points_of(const ServiceEstimates& s);
-/// Whether it counts as up for longer than it is down while it turns requests away, or turns away
-/// more requests then than its outages do.
-inline bool sheds_load(const ServiceEstimates& s) {
-  if (!s.request_availability || !s.degraded_per_year_s || s.degraded_per_year_s->value <= 0)
-    return false;
-  return s.degraded_per_year_s->value > 2.0 * s.downtime_per_year_s.value ||
-         1.0 - s.request_availability->value > 2.0 * s.unavailability.value;
+/// Returns the share of its requests that fail. None: it has no workload.
+inline std::optional<Estimate> failed_share_of(const ServiceEstimates& s) {
+  if (!s.request_availability) return std::nullopt;
+  return map_falling(*s.request_availability, [](double served) { return 1.0 - served; });
 }
+/// Whether requests were seen to fail while the service counted as up.
+inline bool fails_requests_while_up(const ServiceEstimates& s) {
+  return s.request_availability && s.degraded_per_year_s && s.degraded_per_year_s->value > 0;
+}
+/// Whether failed requests clearly exceed downtime, so that results lead with them.
+inline bool is_led_by_requests(const ServiceEstimates& s) {
+  return fails_requests_while_up(s) &&
+         failed_share_of(s).value_or(Estimate{}).value > 2.0 * s.unavailability.value;
+}
+/// Beyond nine nines, a figure says nothing about a real system.
+inline constexpr double kMostNines = 9.0;
+inline bool is_negligible(double unavailability) { return unavailability < 1e-9; }
 /// About how many runs it takes until its interval is wide enough; 0: it is now.
 double runs_past_doubt(const ServiceEstimates& s, double horizon_s);
 
@@ -212,6 +231,12 @@ struct ObjectiveEstimate {
   /// Of availability and requests: whether the mean of all runs meets it. Most runs may, though one
   /// disaster spoils the mean, and the other way round.
   std::optional<bool> met_on_average = {};
+  /// Of availability: the probability to meet it by time and by the share of successful requests.
+  /// None: failed requests made no difference in any run.
+  std::optional<Estimate> met_counting_requests = {};
+  /// Of availability: the mean share of failed requests exceeds what it allows, and downtime alone
+  /// is not the reason.
+  bool requests_miss_on_average = false;
 };
 
 /// Money a year, where anything has a price.
@@ -266,6 +291,11 @@ const std::vector<SeldomSeen>& warnings_of(const GroupEstimates& group);
 
 /// Whether any figure comes from rare-event sampling.
 bool uses_branches(const Estimates& estimates);
+
+/// Simulates the failure of each part, and notes the outcome in each whole service. Leaves it
+/// unknown if interrupted.
+void add_single_failures(const Prepared& topology, Estimates& estimates,
+                         const std::atomic<bool>* interrupted = nullptr);
 
 /// Of all groups together; none: no group counts its writes.
 std::optional<Estimate> lost_writes_of(const Estimates& estimates);

@@ -1,6 +1,7 @@
 #include "studies/objectives.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "models/mechanisms/experiment.hpp"
 
@@ -27,8 +28,6 @@ std::uint64_t runs_that(Miss missed, const ServiceSummary& service) {
   return runs_in(service.figures, kMissedRuns, static_cast<std::uint32_t>(missed));
 }
 
-}  // namespace
-
 std::optional<bool> is_met_on_average(const ObjectiveEstimate& objective,
                                       const Questions& questions,
                                       const std::vector<ServiceEstimates>& services) {
@@ -42,21 +41,62 @@ std::optional<bool> is_met_on_average(const ObjectiveEstimate& objective,
   });
 }
 
+}  // namespace
+
+bool do_requests_miss(double target, double unavailability, double failed_share) {
+  const double allowed = 1.0 - target;
+  return failed_share > allowed &&
+         (unavailability <= allowed || failed_share - unavailability > allowed);
+}
+
+void judge_means(const Questions& questions, const std::vector<ServiceEstimates>& services,
+                 ObjectiveEstimate& objective) {
+  objective.met_on_average = is_met_on_average(objective, questions, services);
+  // The mean share of failed requests is that of all hours.
+  if (objective.name != "availability" || questions.hours) return;
+  objective.requests_miss_on_average =
+      std::ranges::any_of(services, [&](const ServiceEstimates& s) {
+        const std::optional<double> target = questions.of(s.name).availability;
+        const std::optional<Estimate> failed = failed_share_of(s);
+        return (objective.of.empty() || objective.of == s.name) && target && failed &&
+               s.counts_failed_requests && fails_requests_while_up(s) &&
+               do_requests_miss(*target, s.unavailability.value, failed->value);
+      });
+}
+
+const char* name_of(ObjectiveStatus status) {
+  constexpr std::array kNames{"met", "missed_on_average", "missed", "missed_by_requests"};
+  return kNames.at(static_cast<std::size_t>(status));
+}
+
+ObjectiveStatus status_of(const ObjectiveEstimate& objective, double gate) {
+  if (objective.met.value < gate) return ObjectiveStatus::missed;
+  if (objective.requests_miss_on_average ||
+      objective.met_counting_requests.value_or(objective.met).value < gate)
+    return ObjectiveStatus::missed_by_requests;
+  return objective.met_on_average.value_or(true) ? ObjectiveStatus::met
+                                                 : ObjectiveStatus::missed_on_average;
+}
+
 std::vector<ObjectiveEstimate> judge_objectives(const System& system, const Campaign& campaign,
                                                 const RunsSummary& summary,
                                                 const std::vector<ServiceEstimates>& services) {
   const Questions& questions = campaign.questions;
   std::vector<ObjectiveEstimate> all;
   const auto add = [&](const char* name, std::optional<double> target, std::uint64_t missed,
-                       const std::string& of) {
+                       const std::string& of, std::uint64_t missed_only_by_requests = 0) {
     if (!target) return;
     const auto runs = static_cast<double>(summary.runs);
     all.push_back(
         {name, *target, share(runs - static_cast<double>(missed), runs, campaign.confidence), of});
-    all.back().met_on_average = is_met_on_average(all.back(), questions, services);
+    judge_means(questions, services, all.back());
+    if (missed_only_by_requests == 0) return;
+    all.back().met_counting_requests = share(
+        runs - static_cast<double>(missed + missed_only_by_requests), runs, campaign.confidence);
   };
   const ServiceSummary& first = summary.services.front();
-  add("availability", questions.availability_objective, summary.missed_availability, "");
+  add("availability", questions.availability_objective, summary.missed_availability, "",
+      runs_that(Miss::only_by_requests_of_any, first));
   add("requests", questions.requests_objective, runs_that(Miss::requests_of_any, first), "");
   add("rto_s", questions.rto_s, summary.missed_rto, "");
   add("rpo_writes", questions.rpo_writes, summary.missed_rpo_writes, "");
@@ -77,7 +117,8 @@ std::vector<ObjectiveEstimate> judge_objectives(const System& system, const Camp
     const std::string& name = services[s].name;
     const ServiceObjectives asked = questions.of(name);
     const ServiceSummary& seen = summary.services[s];
-    add("availability", asked.availability, runs_that(Miss::availability, seen), name);
+    add("availability", asked.availability, runs_that(Miss::availability, seen), name,
+        runs_that(Miss::only_by_requests, seen));
     if (system.services[s].with_load)
       add("requests", asked.requests, runs_that(Miss::requests, seen), name);
     add("rto_s", asked.rto_s, runs_that(Miss::rto, seen), name);

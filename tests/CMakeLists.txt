@@ -127,6 +127,9 @@ nines_test(purchase_tests LABEL reference
   SOURCES studies/purchase_test.cpp studies/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
   SOURCES studies/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
+nines_test(verdict_tests LABEL reference SOURCES studies/consistency_test.cpp studies/verdicts_test.cpp
+  LIBRARIES nines_cli nlohmann_json::nlohmann_json)
+add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.

@@ -376,6 +376,8 @@ void ComparePage::start() {
           },
           Qt::QueuedConnection);
     }));
+    for (std::size_t d = 0; d < comparison->designs.size(); ++d)
+      add_single_failures(*designs[d].topology, comparison->designs[d].estimates, &cancelled);
     return Task::Done([this, comparison, designs] {
       comparison_ = comparison;
       compared_ = designs;

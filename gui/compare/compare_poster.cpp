@@ -159,8 +159,8 @@ QStringList differences_in_words(const ShownDesign& first, const ShownDesign& ot
     lines << Comparing::tr("Now a single point of failure: %1.").arg(names_in_words(names));
   if (const auto names = only_in(*before, *after); !names.empty())
     lines << Comparing::tr("No longer a single point of failure: %1.").arg(names_in_words(names));
-  if (sheds_load(*after) && !sheds_load(*before))
-    lines << Comparing::tr("It sheds load, which is not counted as downtime.");
+  if (is_led_by_requests(*after) && !is_led_by_requests(*before))
+    lines << Comparing::tr("It fails more requests than its downtime explains.");
   return lines;
 }
 
@@ -282,7 +282,8 @@ void add_two(Poster& poster, double y, const std::vector<ShownDesign>& two,
   const Difference* const of_downtime = difference_in(two[1], Compared::unavailability, service);
   const double gained = services[1]->nines.value - services[0]->nines.value;
   if (of_downtime != nullptr && of_downtime->sure() && std::isfinite(gained) &&
-      std::abs(gained) >= 0.005) {
+      std::abs(gained) >= 0.005 &&
+      std::max(services[0]->nines.value, services[1]->nines.value) <= kMostNines) {
     poster.write((gained > 0 ? Comparing::tr("%1 more", "than in the first design")
                              : Comparing::tr("%1 less", "than in the first design"))
                      .arg(std::abs(gained), 0, 'f', 2),
@@ -295,9 +296,9 @@ void add_two(Poster& poster, double y, const std::vector<ShownDesign>& two,
        {Compared::unavailability, Compared::outages_per_year, Compared::failed_requests_per_year,
         Compared::lost_writes_per_year, Compared::cost_per_year}) {
     const Difference* const d = difference_in(two[1], measure, service);
-    const bool sheds = sheds_load(*services[0]) || sheds_load(*services[1]);
+    const bool by_requests = is_led_by_requests(*services[0]) || is_led_by_requests(*services[1]);
     if (d == nullptr || d->first.value + d->other.value <= 0 ||
-        (measure == Compared::failed_requests_per_year && !sheds))
+        (measure == Compared::failed_requests_per_year && !by_requests))
       continue;
     add_rules();
     y = add_measure(poster, y, width, two, *d);

@@ -56,6 +56,7 @@ QString duration(double seconds) {
   if (std::isinf(seconds)) return QCoreApplication::translate("Units", "never");
   if (seconds < 0) return QStringLiteral("−") + duration(-seconds);
   if (seconds == 0) return with_unit(QStringLiteral("0"), kUnits[4].name);
+  if (seconds < 1e-9) return with_unit(QStringLiteral("<0.001"), QT_TRANSLATE_NOOP("Units", "µs"));
   if (seconds < 0.9995e-3) {
     return with_unit(significant(seconds * 1e6), QT_TRANSLATE_NOOP("Units", "µs"));
   }
@@ -80,9 +81,7 @@ QString duration(double seconds) {
 QString number(double value) {
   if (std::isinf(value)) return value > 0 ? QStringLiteral("∞") : QStringLiteral("−∞");
   if (std::isnan(value)) return QStringLiteral("–");
-  if (value != 0 && (std::abs(value) < 1e-4 || std::abs(value) >= 1e15)) {
-    return QString::number(value, 'g', 3);
-  }
+  if (value != 0 && std::abs(value) < 1e-9) return QStringLiteral("<0.000000001");
   if (std::abs(value) >= 1000) {
     return plain().toString(std::round(value), 'f', 0).replace('-', QChar(0x2212));
   }
@@ -130,6 +129,8 @@ bool speaks_korean() {
 }
 
 QString nines_text(const Estimate& nines) {
+  const double known = std::isfinite(nines.value) ? nines.value : nines.low;
+  if (std::isfinite(known) && known > 9.0) return QStringLiteral("> 9");
   return std::isfinite(nines.value) ? QString::number(nines.value, 'f', 2)
          : std::isfinite(nines.low) ? QStringLiteral("> %1").arg(nines.low, 0, 'f', 2)
                                     : QStringLiteral("–");

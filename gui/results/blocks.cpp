@@ -109,8 +109,11 @@ double add_causes(Poster& poster, Column at, const Answer& answer,
                   const std::vector<cli::Cause>& causes) {
   constexpr double kShare = 80.0;
   constexpr double kRange = 88.0;
-  double y =
-      add_head(poster, at, Results::tr("What took it down"), Results::tr("share of the downtime"));
+  double y = is_led_by_requests(answer.estimates())
+                 ? add_head(poster, at, Results::tr("What failed its requests"),
+                            Results::tr("share of the failed requests"))
+                 : add_head(poster, at, Results::tr("What took it down"),
+                            Results::tr("share of the downtime"));
   const double room = at.width - kShare - kRange;
   for (const cli::Cause& cause : first_of(causes, 4)) {
     const Estimate& share = cause.share;

@@ -81,7 +81,7 @@ const std::map<QString, const char*>& words_of_measures() {
       {"victims", QT_TRANSLATE_NOOP("Measures", "members that experiments take down")},
       {"work_left_over", QT_TRANSLATE_NOOP("Measures", "work left over")},
       {"blame", QT_TRANSLATE_NOOP("Measures", "share of the downtime")},
-      {"seldom_seen", QT_TRANSLATE_NOOP("Measures", "seldom seen, share of the downtime")},
+      {"seldom_seen", QT_TRANSLATE_NOOP("Measures", "rare cause, share of the figure")},
       {"objective_availability_met",
        QT_TRANSLATE_NOOP("Measures", "runs that meet the availability")},
       {"objective_requests_met", QT_TRANSLATE_NOOP("Measures", "runs that serve enough requests")},

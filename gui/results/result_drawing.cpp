@@ -163,9 +163,11 @@ void ResultDrawing::show_answer(const Answer& answer, Shows shows) {
     const auto& services = topology->services;
     const auto asked =
         std::ranges::find(services, name.substr(0, name.find('/')), &TopologyService::name);
+    const auto service =
+        asked == services.end() ? 0 : static_cast<std::size_t>(asked - services.begin());
     const Structure found = structure_of(
-        *topology, asked == services.end() ? 0 : static_cast<std::size_t>(asked - services.begin()),
-        {.order = 1, .probabilities = false, .interrupted = &cancelled});
+        *topology, service, {.order = 1, .probabilities = false, .interrupted = &cancelled},
+        simulate_single_failures(Prepared(*topology, Hashed::no), &cancelled).at(service));
     return Task::Done([this, found] {
       structure_ = found;
       mark();

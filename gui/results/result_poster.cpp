@@ -25,8 +25,22 @@ QColor Theme::*color_of(cli::Tone tone) {
   return kColors.at(static_cast<std::size_t>(tone));
 }
 
+/// The figure that a result leads with: of the requests if they fail far more than it is down.
+struct Leading {
+  Estimate nines;
+  Estimate availability;
+  bool none_seen = false;
+};
+Leading leading_figure(const ServiceEstimates& s) {
+  if (!is_led_by_requests(s) || !s.request_availability)
+    return {s.nines, s.availability, s.none_seen};
+  return {map_rising(*s.request_availability,
+                     [](double served) { return 0.0 - std::log10(1.0 - served); }),
+          *s.request_availability, false};
+}
+
 double add_figure(Poster& poster, Column at, const Answer& answer) {
-  const ServiceEstimates& s = answer.estimates();
+  const Leading s = leading_figure(answer.estimates());
   if (std::isinf(s.nines.low)) return at.y;
   if (s.none_seen) {
     at.y =
@@ -37,9 +51,9 @@ double add_figure(Poster& poster, Column at, const Answer& answer) {
   const QRectF figure = poster.write(figure_of(answer), {TypeSize::figure}, {at.x, at.y}, at.width);
   poster.write(Results::tr("nines"), {TypeSize::sentence}, {figure.right() + 12, at.y + 38},
                at.width - figure.width());
-  if (s.none_seen) return figure.bottom();
+  if (s.none_seen || s.nines.value > kMostNines) return figure.bottom();
   const QString range =
-      std::isfinite(s.nines.high)
+      s.nines.high <= kMostNines
           ? range_text(QString::number(s.nines.low, 'f', 2), QString::number(s.nines.high, 'f', 2))
           : Results::tr("at least %1").arg(s.nines.low, 0, 'f', 2);
   const QRectF first = poster.write(range, {TypeSize::room, &Theme::text, Weight::bold},
@@ -48,8 +62,10 @@ double add_figure(Poster& poster, Column at, const Answer& answer) {
   const QString share = QString::number(
       std::floor(s.availability.value * std::pow(10.0, decimals + 2)) / std::pow(10.0, decimals),
       'f', decimals);
-  const QString words =
-      answer.summaries ? Results::tr("%1 % available").arg(share) : Results::tr("so far");
+  const QString words = !answer.summaries ? Results::tr("so far")
+                        : is_led_by_requests(answer.estimates())
+                            ? Results::tr("%1 % of requests succeed").arg(share)
+                            : Results::tr("%1 % available").arg(share);
   return poster
       .write(words, {TypeSize::room, &Theme::faint}, {first.right() + 12, first.top()},
              at.width - first.width() - 12)
@@ -145,9 +161,10 @@ void add_lines(Poster& poster, double y, const cli::RunSummary& summary) {
 }  // namespace
 
 QString figure_of(const Answer& answer) {
-  const Estimate& nines = answer.estimates().nines;
+  const Estimate nines = leading_figure(answer.estimates()).nines;
+  if (std::isfinite(nines.value) && nines.value > kMostNines) return QStringLiteral(">9");
   if (!std::isfinite(nines.value))
-    return QString::number(std::floor(10.0 * nines.low) / 10.0, 'f', 1);
+    return QString::number(std::floor(10.0 * std::min(kMostNines, nines.low)) / 10.0, 'f', 1);
   const double width = nines.high - nines.low;
   const int decimals = answer.summaries || width < 0.03 ? 2 : width < 0.3 ? 1 : 0;
   // 3.996 nines are not four.

@@ -1067,8 +1067,8 @@
    <translation>샤드의 복제본을 승격하기 전에 동의해야 하는 구성원. primaries: 모든 샤드의 프라이머리 가운데 과반. 과반과 통신하지 못하는 프라이머리는 정지합니다(Redis Cluster). none: 샤드마다 따로 장애 조치를 합니다(Kafka의 컨트롤러, Sentinel). 기본값: `detection: heartbeat`이고 샤드가 3개 이상이며 구성원마다 샤드가 하나이고 `quorum`, `witness`, `fencing`이 없으면 primaries, 아니면 none.</translation>
   </message>
   <message>
-   <source>Members that hold the copies of a key; with `shards` and without a leader. mixed: any members, in different domains as far as there are enough, so that any two of them share some keys (Cassandra: num_tokens is 16, before 4.0 256). neighbours: successive members of the list, as with one token each. Default: mixed where members hold several shards.</source>
-   <translation>키의 복제본을 저장하는 구성원. `shards`가 있고 리더가 없을 때 씁니다. mixed: 임의의 구성원. 도메인이 충분하면 서로 다른 도메인에 놓입니다. 그래서 어느 두 구성원이든 함께 저장하는 키가 있습니다(Cassandra: num_tokens는 16, 4.0 전에는 256). neighbours: 토큰이 하나씩일 때처럼 목록에서 이어지는 구성원. 기본값: 구성원이 샤드를 여러 개 저장하면 mixed.</translation>
+   <source>Members that hold the replicas of a key; with `shards` and without a leader. mixed: any members in different domains, as far as there are enough, so that any two of them share some keys (Cassandra: NetworkTopologyStrategy; num_tokens is 16, before 4.0 256). random: any members, whatever their domains (SimpleStrategy with many tokens). neighbours: successive members of the list, as with one token each. Default: mixed where members hold several shards.</source>
+   <translation>키의 복제본을 저장하는 구성원. `shards`가 있고 리더가 없을 때 씁니다. mixed: 임의의 구성원. 도메인이 충분하면 서로 다른 도메인에 놓입니다. 그래서 어느 두 구성원이든 함께 저장하는 키가 있습니다(Cassandra: NetworkTopologyStrategy, num_tokens는 16, 4.0 전에는 256). random: 도메인과 상관없는 임의의 구성원(토큰이 많은 SimpleStrategy). neighbours: 토큰이 하나씩일 때처럼 목록에서 이어지는 구성원. 기본값: 구성원이 샤드를 여러 개 저장하면 mixed.</translation>
   </message>
   <message>
    <source>Time without a leader when the leader steps down for planned work.</source>
@@ -1091,8 +1091,8 @@
    <translation>primaries, none 중 하나</translation>
   </message>
   <message>
-   <source>one of mixed or neighbours</source>
-   <translation>mixed, neighbours 중 하나</translation>
+   <source>one of mixed, neighbours or random</source>
+   <translation>mixed, neighbours, random 중 하나</translation>
   </message>
   <message>
    <source>Time from the loss of the leader, or from the return of a majority, until there is a new leader.</source>
@@ -1799,8 +1799,8 @@
    <translation>클라이언트. 서비스에 요청을 보내며, 고장 나지 않습니다.</translation>
   </message>
   <message>
-   <source>Whether a copy that is known to lack acknowledged writes is promoted while the newest copy is down.</source>
-   <translation>최신 복제본이 고장 난 동안, 승인된 쓰기가 빠진 것으로 알려진 복제본을 승격하는지.</translation>
+   <source>Whether a replica that may lack acknowledged writes is promoted while the newest one is down. That includes a lagging asynchronous replica, unless the key is left out and the group has no synchronous replica.</source>
+   <translation>최신 복제본이 고장 난 동안, 승인된 쓰기가 빠졌을 수 있는 복제본을 승격하는지. 지연된 비동기 복제본도 여기에 해당합니다. 다만 이 키를 생략했고 그룹에 동기 복제본이 없으면 해당하지 않습니다.</translation>
   </message>
   <message>
    <source>Whether a returning member gets its role back from a member that comes later in the list.</source>

@@ -347,8 +347,8 @@
         <translation>해소된 단일 장애점: %1.</translation>
     </message>
     <message>
-        <source>It sheds load, which is not counted as downtime.</source>
-        <translation>부하 일부를 차단하지만 중단 시간으로 세지 않습니다.</translation>
+        <source>It fails more requests than its downtime explains.</source>
+        <translation>중단 시간으로 설명되는 것보다 많은 요청이 실패합니다.</translation>
     </message>
     <message>
         <source>Add a design</source>
@@ -709,8 +709,8 @@
         <translation>중단 시간 비중</translation>
     </message>
     <message>
-        <source>seldom seen, share of the downtime</source>
-        <translation>드문 원인의 중단 시간 비중</translation>
+        <source>rare cause, share of the figure</source>
+        <translation>드문 원인의 비중</translation>
     </message>
     <message>
         <source>runs that meet the availability</source>
@@ -973,6 +973,18 @@
     <message>
         <source>%1 % available</source>
         <translation>가용성 %1%</translation>
+    </message>
+    <message>
+        <source>%1 % of requests succeed</source>
+        <translation>요청 성공률 %1%</translation>
+    </message>
+    <message>
+        <source>What failed its requests</source>
+        <translation>요청 실패 원인</translation>
+    </message>
+    <message>
+        <source>share of the failed requests</source>
+        <translation>실패한 요청 중 비중</translation>
     </message>
     <message>
         <source>so far</source>

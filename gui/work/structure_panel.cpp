@@ -84,8 +84,9 @@ void StructurePanel::start() {
     std::vector<Structure> found;
     StructureQuestion question;
     question.wiring = std::make_shared<const Wiring>(*topology);
+    const std::vector<SingleFailures> simulated = simulate_single_failures(*topology, &cancelled);
     for (std::size_t s = 0; s < topology->services.size() && !cancelled; ++s) {
-      found.push_back(structure_of(*topology, s, question));
+      found.push_back(structure_of(*topology, s, question, simulated[s]));
     }
     return Task::Done([this, found = std::move(found)] {
       found_ = found;
@@ -188,7 +189,7 @@ void StructurePanel::show_found() {
                      : tr("Single points of failure: %1.").arg(s->single_points.size());
   if (probable && s->exact() && s->unavailability_low > 0) {
     note += "  " + tr("%1 nines, if failovers took no time.")
-                       .arg(-std::log10(s->unavailability_low), 0, 'f', 2);
+                       .arg(text(cli::nines_text(-std::log10(s->unavailability_low))));
   }
   if (!s->not_seen.empty()) note += "  " + tr("Not looked at: %1.").arg(told(s->not_seen.front()));
   if (show_ == Show::importance && s->importance.empty() && !probable) {

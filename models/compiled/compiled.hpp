@@ -63,6 +63,7 @@ struct CompiledComponent {
   SignalId usable = kNone<SignalId>;   ///< up, powered, hosted, and what it needs is there
   SignalId host = kNone<SignalId>;     ///< the host on which it runs is usable; none: it has none
   SignalId ready = kNone<SignalId>;    ///< it has started on its host
+  std::vector<SignalId> placed_on;     ///< by host that it may run on: it is there
   /// Each is false while it has not got all of its data back: it is no healthy member then.
   std::vector<SignalId> data;
   // Of what may leave on purpose; none: it does not.
@@ -105,6 +106,8 @@ struct CompiledComponent {
   std::vector<const CompiledComponent*> depends;  ///< whatever `usable` reads besides itself
   std::vector<const CompiledGroup*> depends_on_groups;
   std::vector<CompiledClause> needs;  ///< what it must reach, beyond `usable`
+  /// All of its dependencies, reached over the network or not. Their failed requests are its own.
+  std::vector<CompiledClause> calls;
 };
 
 /// Where writes come from: a number of an evaluation, per second; or, of a service without a
@@ -178,6 +181,7 @@ struct CompiledGroup {
   std::vector<const CompiledComponent*> depends;  ///< whatever the conditions read
   std::vector<const CompiledGroup*> depends_on_groups;
   std::vector<CompiledClause> needs;  ///< what each member must reach
+  std::vector<CompiledClause> calls;  ///< see `CompiledComponent::calls`
   /// A balancer deals requests out to the members that it takes for well, whether they are or not.
   struct Balance {
     enum class By : unsigned char { even, weights, connections };

@@ -7,114 +7,11 @@
 #include <fmt/format.h>
 
 #include "models/compiled/coupled.hpp"
+#include "models/compiled/service_gates.hpp"
 #include "models/compiled/support.hpp"
 
 namespace nines {
 namespace {
-
-/// Whether it matters who of it is in service, or in view.
-bool has_roles(const CompiledGroup& group) {
-  return std::ranges::any_of(group.members, [](const CompiledGroup::Member& member) {
-    return member.active != kNone<CellId> || (member.group != nullptr && has_roles(*member.group));
-  });
-}
-
-bool has_roles(const ServiceSpec& spec) {
-  return std::ranges::any_of(spec.paths, [](const ServiceSpec::Path& path) {
-    return std::ranges::any_of(path.steps, [](const ServiceSpec::Step& step) {
-      return std::ranges::any_of(step.groups,
-                                 [](const CompiledGroup* group) { return has_roles(*group); });
-    });
-  });
-}
-
-/// A service that is available while all signals are true.
-CompiledService of_all(const ServiceSpec& spec, const std::vector<SignalId>& needed,
-                       Support support, ModelBuilder& model) {
-  CompiledService service;
-  service.name = spec.name;
-  service.part_of = spec.part_of;
-  service.available = model.gate("service/" + spec.name, static_cast<int>(needed.size()), needed);
-  service.could_be = service.available;
-  service.waits = waits_of(spec);
-  service.support = std::move(support);
-  return service;
-}
-
-/// A service that is a tree of gates.
-CompiledService of_gates(const ServiceSpec& spec, ModelBuilder& model) {
-  std::vector<SignalId> needed = spec.conditions;
-  Components support(spec.depends.begin(), spec.depends.end());
-  int number = 0;
-  for (const ServiceSpec::Path& path : spec.paths) {
-    for (const ServiceSpec::Step& step : path.steps) {
-      std::vector<SignalId> stands;
-      for (const CompiledGroup* group : step.groups) {
-        stands.push_back(group->stands);
-        add_support(group, support);
-      }
-      if (step.kind != Serving::Step::Kind::any) {
-        needed.insert(needed.end(), stands.begin(), stands.end());
-      } else {
-        needed.push_back(
-            model.gate(fmt::format("service/{}/any-{}", spec.name, ++number), 1, stands));
-      }
-    }
-  }
-  return of_all(spec, needed, Support(parts_of(support)), model);
-}
-
-/// One group that the client reaches, where nothing else matters: no load, no roles, no needs that
-/// go over the network.
-const CompiledGroup* only_group(const ServiceSpec& spec) {
-  const bool one = spec.paths.size() == 1 && spec.paths[0].steps.size() == 1 &&
-                   spec.paths[0].steps[0].groups.size() == 1;
-  if (!one || spec.with_load || spec.from_first || !spec.needs.empty() || has_roles(spec)) {
-    return nullptr;
-  }
-  const CompiledGroup* const group = spec.paths[0].steps[0].groups[0];
-  const bool plain = group->needs.empty() && group->pauses.empty() && !group->for_reads &&
-                     group->answers == 1 && !group->asks_who_serves && group->mixed.copies == 0 &&
-                     std::ranges::all_of(group->members, [](const CompiledGroup::Member& member) {
-                       return member.component != nullptr && member.component->needs.empty() &&
-                              !member.component->forwards;
-                     });
-  return plain ? group : nullptr;
-}
-
-/// Whether its pairs of components are few.
-bool asks_about_few(const ServiceSpec& spec) {
-  constexpr std::size_t kFew = 100;
-  std::size_t members = 0;
-  for (const ServiceSpec::Path& path : spec.paths) {
-    for (const ServiceSpec::Step& step : path.steps) {
-      for (const CompiledGroup* group : step.groups) members += group->members.size();
-    }
-  }
-  return members <= kFew;
-}
-
-/// Such a service as gates: a member that fails concerns it alone. `reached`: by member.
-CompiledService of_reached(const ServiceSpec& spec, const CompiledGroup& group,
-                           const std::vector<SignalId>& reached, const NetworkSupport& network,
-                           ModelBuilder& model) {
-  std::vector<SignalId> members;
-  std::vector<const CompiledComponent*> ends{spec.client};
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    const CompiledGroup::Member& member = group.members[m];
-    ends.push_back(member.component);
-    std::vector<SignalId> serves{member.usable, reached[m]};
-    serves.insert(serves.end(), member.conditions.begin(), member.conditions.end());
-    members.push_back(model.gate(fmt::format("service/{}/{}", spec.name, member.name()),
-                                 static_cast<int>(serves.size()), serves));
-  }
-  std::vector<SignalId> all = spec.conditions;
-  all.insert(all.end(), group.conditions.begin(), group.conditions.end());
-  all.push_back(model.gate(fmt::format("service/{}/enough", spec.name), group.need, members));
-  Components support(spec.depends.begin(), spec.depends.end());
-  add_support(&group, support);
-  return of_all(spec, all, network.with(ends, std::move(support)), model);
-}
 
 /// Builds the Serving of some services from the compiled parts.
 class Builder {
@@ -126,6 +23,7 @@ class Builder {
   }
 
   void add(const ServiceSpec& spec, std::size_t number) {
+    with_load_ = with_load_ || spec.with_load;
     Serving::Service service;
     service.with_load = spec.with_load;
     service.serves_at_least = spec.serves_at_least;
@@ -223,6 +121,7 @@ class Builder {
         if (shared->services[i].with_roles) service.could_keep_up = outputs[output++];
       }
       service.with_load = spec.with_load;
+      service.counts_failed_requests = spec.with_load && !spec.any_may_fail && !spec.part_of;
       service.may_be_stale = shared->services[i].may_be_stale;
       service.with_responses = spec.with_load && spec.paths.size() == 1 && !spec.from_first;
       if (spec.with_load) {
@@ -263,7 +162,7 @@ class Builder {
   std::vector<const CompiledGroup*> add_uses() {
     std::vector<const CompiledGroup*> used;
     for (const auto& [group, row] : groups_) {
-      if (group->tells_use) used.push_back(group);
+      if (group->tells_use && passed_.contains(group)) used.push_back(group);
     }
     std::ranges::sort(used, ByName());
     for (const CompiledGroup* const group : used) serving_.uses.push_back(groups_.at(group));
@@ -385,6 +284,7 @@ class Builder {
       chain.factors.emplace_back(bit(lasts), factor);
     }
     chain.client = vertex_of(spec.client);
+    chain.calls = calls_of(spec.calls);
     chain.from_first = spec.from_first;
     chain.offered_per_s = path.offered_per_s;
     for (const ServiceSpec::Step& step : path.steps) {
@@ -424,6 +324,7 @@ class Builder {
     serving_.vertices.push_back(std::move(vertex));
     components_.push_back(component);
     serving_.vertices[static_cast<std::size_t>(number)].needs = clauses_of(component->needs);
+    serving_.vertices[static_cast<std::size_t>(number)].calls = calls_of(component->calls);
     return number;
   }
 
@@ -480,6 +381,7 @@ class Builder {
       row.members.push_back(std::move(m));
     }
     row.needs = clauses_of(group->needs);
+    row.calls = calls_of(group->calls);
     serving_.groups.push_back(std::move(row));
     const int number = static_cast<int>(serving_.groups.size()) - 1;
     groups_.emplace(group, number);
@@ -516,7 +418,14 @@ class Builder {
     return rows;
   }
 
+  /// Keeps only dependencies that can fail a part of their requests: most are simply up or down.
+  std::vector<Serving::Clause> calls_of(std::vector<CompiledClause> calls) {
+    std::erase_if(calls, [&](const auto& call) { return !with_load_ || !may_fail_partly(call); });
+    return clauses_of(calls);
+  }
+
   void note_roles(const CompiledGroup* group, int chain) {
+    passed_.insert(group);
     if (group->asks_who_serves || group->members.front().active != kNone<CellId>) {
       questions_[group].push_back({chain, group_of(group)});
     }
@@ -579,6 +488,8 @@ class Builder {
   std::map<const CompiledComponent*, int> vertices_;
   std::vector<const CompiledComponent*> components_;  ///< by vertex
   std::map<const CompiledGroup*, int> groups_;
+  std::set<const CompiledGroup*> passed_;  ///< groups on a path, as opposed to dependencies
+  bool with_load_ = false;
   std::map<const CompiledGroup*, std::vector<Serving::Question>, ByName> questions_;
 };
 

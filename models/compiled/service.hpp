@@ -44,6 +44,7 @@ struct ServiceSpec {
   const CompiledComponent* client = nullptr;
   std::vector<Path> paths;
   std::vector<CompiledClause> needs;              ///< what the client must reach
+  std::vector<CompiledClause> calls = {};         ///< see `CompiledComponent::calls`
   std::vector<SignalId> conditions;               ///< what else must hold
   std::vector<const CompiledComponent*> depends;  ///< whatever the conditions read
   std::vector<const CompiledGroup*> depends_on_groups = {};
@@ -86,6 +87,8 @@ struct CompiledService {
   SignalId keeps_up = kNone<SignalId>;
   SignalId could_keep_up = kNone<SignalId>;
   bool with_load = false;
+  /// Failed requests count against its availability objective: it has no `serves_at_least`.
+  bool counts_failed_requests = false;
   bool may_be_stale = false;    ///< copies answer that may lack writes
   bool with_responses = false;  ///< it has one path, so that a request has one time
   EvaluationId evaluation = kNone<EvaluationId>;  ///< with a load: whose numbers are its
@@ -115,11 +118,16 @@ struct CompiledService {
   std::vector<Attended> attended;
   /// Roles, views and pauses: blame by set takes them to follow at once.
   std::vector<SignalId> roles;
+  /// All components of the system that may lack a host, or that scaling may remove.
+  std::shared_ptr<const std::vector<const CompiledComponent*>> movable = {};
+  std::vector<std::size_t> groups = {};  ///< that it uses; indices into `System::groups`
 };
 
 /// What blame by set says where no component is down and nothing is waited for: too much load.
 inline constexpr const char* kLoadAlone = "load";
 inline constexpr const char* kMisplacedRoles = "roles that nobody moves";
+inline constexpr const char* kWaitForHost = "waiting for a host";
+inline constexpr const char* kWaitForMembers = "waiting for new members";
 inline constexpr const char* kManySets = "one of many sets, each seldom";
 
 /// Whether each member of a group could serve if it had the role, by group.

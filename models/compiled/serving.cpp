@@ -200,6 +200,9 @@ void Serving::visit_needs(const std::vector<Clause>& clauses, std::vector<std::u
 }
 
 void Serving::seal() {
+  const auto has_calls = [](const auto& row) { return !row.calls.empty(); };
+  with_calls_ = std::ranges::any_of(vertices, has_calls) ||
+                std::ranges::any_of(groups, has_calls) || std::ranges::any_of(chains, has_calls);
   if (networked && !by_pairs) prune();
   if (by_pairs) {
     const std::size_t n = vertices.size();

@@ -96,6 +96,7 @@ class Serving {
     std::vector<std::pair<Bit, double>> degradations;
     std::vector<std::pair<Bit, double>> errors;  ///< share of its answers that fail, likewise
     std::vector<Clause> needs;
+    std::vector<Clause> calls;  ///< dependencies whose failed requests are its own
   };
   struct Edge {
     int a = 0;
@@ -131,6 +132,7 @@ class Serving {
     std::vector<Bit> conditions;
     std::vector<Member> members;
     std::vector<Clause> needs;  ///< of each member
+    std::vector<Clause> calls;  ///< of each member, as for a vertex
     bool queues = false;        ///< requests wait for a member that is full,
     Bit has_room = kAlways;     ///< while this is on
     Bit busy = kAlways;         ///< on while some do
@@ -153,6 +155,7 @@ class Serving {
     int client = 0;
     bool from_first = false;  ///< requests do not come from the client, but begin at the first step
     std::vector<Step> steps;
+    std::vector<Clause> calls;   ///< of its service, as for a vertex
     double offered_per_s = 0.0;  ///< at a load of 100 %; 0: no workload, all or nothing
     double hit_ratio = 0.0;      ///< ends at a cache: of what is offered only what that has
     int hits = -1;               ///< a chain that takes what a cache has; none: there is no cache
@@ -227,6 +230,7 @@ class Serving {
   // The evaluation of one pattern, each on the one before.
   struct Reaching;
   struct Flows;
+  class Calls;
   struct Work;
   int count_leaves(int group) const;
   void prune();
@@ -244,6 +248,7 @@ class Serving {
   std::vector<std::vector<std::pair<int, int>>> neighbours_;  ///< by vertex: edge, other end
   std::vector<int> in_order_;  ///< vertices, each behind those that it needs
   bool with_latency_ = false;
+  bool with_calls_ = false;
   std::shared_ptr<const LatencyGraph> latencies_;  ///< where there are any
   std::unordered_map<std::uint64_t, SignalId> pair_signals_;
   std::vector<Bit> pair_bits_;  ///< row a, column b; kAlways where nobody asks

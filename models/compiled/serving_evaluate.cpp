@@ -11,12 +11,24 @@
 #include <boost/property_map/function_property_map.hpp>
 
 #include "engine/base/check.hpp"
-#include "models/compiled/serving_flows.hpp"
+#include "models/compiled/serving_calls.hpp"
 
 namespace nines {
 
 struct Serving::Work : Flows {
   using Flows::Flows;
+
+  /// Returns the flows of all chains, less the requests that their dependencies fail.
+  std::vector<Flow> flows_with_calls(const std::vector<Alive>& alive, const RoleCounts& roles,
+                                     std::vector<double>& load,
+                                     std::vector<double>& served_share) const {
+    std::vector<Flow> all = flows(alive, roles, load, served_share);
+    for (std::size_t c = 0; s.with_calls_ && c < all.size(); ++c) {
+      if (all[c].served_per_s > 0)
+        all[c].served_per_s *= Calls(*this, roles, served_share).success_of(s.chains[c], alive[c]);
+    }
+    return all;
+  }
 
   /// Mean latency between those who are left in one step and in the next, one way. The same in
   /// both directions, so paths are sought from the smaller side.
@@ -352,8 +364,9 @@ void Serving::evaluate(const std::uint64_t* pattern, std::uint8_t* outputs, doub
     if (any_load) work.note_arrivals(alive);
     std::vector<double> load;
     std::vector<double> served_share;
-    const std::vector<Work::Flow> flows = any_load ? work.flows(alive, roles, load, served_share)
-                                                   : std::vector<Work::Flow>(chains.size());
+    const std::vector<Work::Flow> flows =
+        any_load ? work.flows_with_calls(alive, roles, load, served_share)
+                 : std::vector<Work::Flow>(chains.size());
     std::vector<std::optional<ResponseLaw>> laws(chains.size());
     std::size_t output = 0;
     double* number = numbers;

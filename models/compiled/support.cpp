@@ -131,6 +131,22 @@ Support NetworkSupport::with(const std::vector<const CompiledComponent*>& ends,
   return Support(parts_of(own), common_parts_);
 }
 
+bool may_fail_partly(const CompiledClause& dependency) {
+  const auto any_may = [](const std::vector<CompiledClause>& calls) {
+    return std::ranges::any_of(calls, may_fail_partly);
+  };
+  return std::ranges::any_of(dependency, [&](const CompiledNeed& need) {
+    if (need.component != nullptr)
+      return !need.component->errors.empty() || any_may(need.component->calls);
+    return any_may(need.group->calls) ||
+           std::ranges::any_of(need.group->members, [&](const CompiledGroup::Member& member) {
+             // A failed member keeps its share of the requests until that is detected.
+             const bool has_share = member.active != kNone<CellId> && need.group->roles.places != 1;
+             return has_share || may_fail_partly({{member.component, member.group}});
+           });
+  });
+}
+
 std::vector<CompiledService::Wait> waits_of(const ServiceSpec& spec) { return WaitsOf(spec).waits; }
 
 }  // namespace nines

@@ -40,4 +40,7 @@ class NetworkSupport {
 /// From all groups that a service depends on.
 std::vector<CompiledService::Wait> waits_of(const ServiceSpec& spec);
 
+/// Whether a dependency can be available and still fail some requests.
+bool may_fail_partly(const CompiledClause& dependency);
+
 }  // namespace nines

@@ -292,23 +292,72 @@ std::vector<CutSet> Cuts::minimal(std::size_t service, const CutSet& down, const
   return cuts;
 }
 
-/// In the order of `down`.
-CutSet Cuts::thinned(std::size_t service, const CutSet& down, const Reading& reading) {
+/// Takes the components for well one by one, and returns those without which the service is up.
+CutSet Cuts::needed_to_keep_down(std::size_t service, const CutSet& down, const Reading& reading) {
   CutSet cut;
-  const SignalId could_be = asked_of(service);
-  // If all that is needed is up, and only does not serve yet, no cut is down.
-  look_again(service, down, reading);
-  const bool waits_only = stands(could_be, reading);
-  for (const std::uint32_t component : waits_only ? CutSet{} : down) {
+  for (const std::uint32_t component : down) {
     pretend(component, true, reading);
     settle(service);
-    if (known_[index(could_be)] != Known::stands) continue;
+    if (known_[index(asked_of(service))] != Known::stands) continue;
     pretend(component, false, reading);
     settle(service);
     cut.push_back(component);
   }
+  return cut;
+}
+
+bool Cuts::pretend_running(std::size_t service, Missing missing, const Reading& reading) {
+  const auto is_true = [&](SignalId signal) { return reading.value(signal); };
+  bool any = false;
+  for (const CompiledComponent* const member : *services_[service].movable) {
+    const bool is_started = member->there == kNone<SignalId> || reading.value(member->there);
+    const bool has_host =
+        member->placed_on.empty() || std::ranges::any_of(member->placed_on, is_true);
+    if (is_started ? has_host : missing == Missing::without_host) continue;
+    for (const SignalId host : member->placed_on) change(host, true);
+    for (const SignalId signal : {member->there, member->ready}) {
+      if (signal != kNone<SignalId>) change(signal, true);
+    }
+    any = true;
+  }
+  settle(service);
+  return any;
+}
+
+/// A member that was evicted or removed stays missing when its host or zone is taken for well.
+/// Returns the failures that keep such members from running, or what they wait for.
+CutSet Cuts::cause_of_missing_members(std::size_t service, const CutSet& down,
+                                      const Reading& reading) {
+  const CompiledService& of = services_[service];
+  for (const Missing missing : {Missing::without_host, Missing::without_host_or_not_started}) {
+    look_again(service, down, reading);
+    if (!pretend_running(service, missing, reading)) continue;
+    if (known_[index(asked_of(service))] != Known::stands) {
+      CutSet cut = needed_to_keep_down(service, down, reading);
+      if (!cut.empty()) return cut;
+    } else if (missing == Missing::without_host) {
+      return {kNoHost};
+    } else if (!of.with_load ||
+               reading.number(of.evaluation, of.first_number + ServiceNumbers::kServed) == 0) {
+      return {kNoMembers};
+    }
+  }
+  return {};
+}
+
+/// In the order of `down`.
+CutSet Cuts::thinned(std::size_t service, const CutSet& down, const Reading& reading) {
+  CutSet cut;
+  // If all that is needed is up, and only does not serve yet, no cut is down.
+  look_again(service, down, reading);
+  const bool waits_only = stands(asked_of(service), reading);
+  if (!waits_only) {
+    cut = needed_to_keep_down(service, down, reading);
+    add_members_away(service, reading, cut);
+    if (cut.empty() && services_[service].movable)
+      cut = cause_of_missing_members(service, down, reading);
+  }
   const auto& waits = services_[service].waits;
-  if (!waits_only) add_members_away(service, reading, cut);
   for (std::uint32_t i = 0; cut.empty() && i < waits.size(); ++i) {
     if (reading.value(waits[i].signal)) continue;
     // Several members of a group may wait for the same: by its first index.
@@ -449,6 +498,8 @@ std::vector<std::string> cut_names(const Model& model, const CompiledService& se
     names.push_back(c < kWait         ? model.components[c].name
                     : c == kMisplaced ? kMisplacedRoles
                     : c == kAnyOfMany ? kManySets
+                    : c == kNoHost    ? kWaitForHost
+                    : c == kNoMembers ? kWaitForMembers
                                       : service.waits[c - kWait].what);
   }
   if (names.empty()) names.emplace_back(kLoadAlone);

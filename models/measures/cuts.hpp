@@ -17,13 +17,18 @@
 namespace nines {
 
 /// The components of a minimal cut, by index, in name order; where none is down, what the service
-/// waits for, as kWait + the index among its waits, or kMisplaced; empty: the load alone.
+/// waits for, as kWait + the index among its waits, or one of the constants below; empty: the load
+/// alone.
 using CutSet = std::vector<std::uint32_t>;
 inline constexpr std::uint32_t kWait = 0x80000000U;
 /// A role is with a member that does not serve here, though another could, and nobody moves it.
 inline constexpr std::uint32_t kMisplaced = 0xFFFFFFFFU;
 /// One of so many sets that none is worth a name.
 inline constexpr std::uint32_t kAnyOfMany = 0xFFFFFFFEU;
+/// A component has no host, though one of its hosts is up.
+inline constexpr std::uint32_t kNoHost = 0xFFFFFFFDU;
+/// No member serves, and scaling has not added one yet.
+inline constexpr std::uint32_t kNoMembers = 0xFFFFFFFCU;
 
 /// Thins sets of components that are down. Holds a memory of what it has asked: one for each
 /// thread.
@@ -113,6 +118,12 @@ class Cuts {
   /// Takes the part for failed, too, until it is restored.
   bool stands_without(std::size_t service, std::size_t part);
   static constexpr std::size_t kMostThinned = 12;  ///< times
+  CutSet needed_to_keep_down(std::size_t service, const CutSet& down, const Reading& reading);
+  /// Why a member is missing although it has not failed itself.
+  enum class Missing : std::uint8_t { without_host, without_host_or_not_started };
+  /// Takes such members for running. Returns false if there are none.
+  bool pretend_running(std::size_t service, Missing missing, const Reading& reading);
+  CutSet cause_of_missing_members(std::size_t service, const CutSet& down, const Reading& reading);
   void add_members_away(std::size_t service, const Reading& reading, CutSet& cut);
   void restore(std::size_t service, std::span<const std::size_t> parts, const Reading& reading);
   Parts thinned_to_enough(std::size_t service, const Parts& up, const Parts& first,

@@ -38,6 +38,9 @@ enum class Miss : std::uint8_t {
   // Of the first service, for all.
   requests_of_any,
   judged,  ///< all runs that were counted so: summaries of earlier releases have none
+  /// The availability objective was met by time, but missed by the share of failed requests.
+  only_by_requests,
+  only_by_requests_of_any,  ///< of the first service, for all
 };
 
 }  // namespace nines

@@ -193,6 +193,11 @@ void OutageObserver::settle_load(double t_s, std::size_t service) {
   load.offered += now.offered_per_s * span_s;
   load.stale += now.stale_per_s * span_s;
   const double missing = now.offered_per_s - now.served_per_s;
+  if (questions_.hours && services_[service].counts_failed_requests) {
+    const double in_hours_s = counted_s(t_s - span_s, t_s);
+    load.offered_in_hours += now.offered_per_s * in_hours_s;
+    load.unserved_in_hours += std::max(0.0, missing) * in_hours_s;
+  }
   if (missing > 0) {
     load.unserved += missing * span_s;
     load.unserved_by_cause[load.cause] += missing * span_s;
@@ -365,6 +370,23 @@ void OutageObserver::judge_requests() {
   if (any) count_miss(0, Miss::requests_of_any);
 }
 
+/// Returns whether a service that was up long enough has failed more requests than its availability
+/// objective allows.
+bool OutageObserver::judge_availability_by_requests(double until_s) {
+  bool any = false;
+  for (const std::uint32_t i : with_load_) {
+    const Load& load = loads_[i];
+    const std::optional<double>& target = objectives_[i].availability;
+    if (!target || !services_[i].counts_failed_requests || !(load.degraded_s > 0)) continue;
+    const double offered = questions_.hours ? load.offered_in_hours : load.offered;
+    const double failed = questions_.hours ? load.unserved_in_hours : load.unserved;
+    if (failed <= (1.0 - *target) * offered || !keeps_to_objective(i, until_s)) continue;
+    count_miss(i, Miss::only_by_requests);
+    any = true;
+  }
+  return any;
+}
+
 /// Spreads an outage over the parts of the run in which it was.
 void OutageObserver::add_to_parts(Watch& watch, double until_s) const {
   const std::size_t last = unavailable_.part_at(until_s);
@@ -465,6 +487,10 @@ void OutageObserver::close(const Moment& moment) {
     if (too_long(i, watch.longest_s)) too_slow_.insert(i);
   }
   all.missed_availability += available_enough ? 0 : 1;
+  if (judge_availability_by_requests(moment.t_s) && available_enough) {
+    const auto miss = static_cast<std::uint32_t>(Miss::only_by_requests_of_any);
+    all.services.front().figures[kMissedRuns][miss].add(1.0, 0.0);
+  }
   if (!services_.empty()) unavailable_.tell(Objective::availability, all.services.front().figures);
   if (questions_.each_run) add_outcomes(all);
 }

@@ -235,6 +235,8 @@ class OutageObserver final : public Observer {
     std::uint32_t cause = kNoCause;  ///< that requests fail
     double offered = 0.0;
     double unserved = 0.0;
+    double offered_in_hours = 0.0;  ///< in the service hours, if the objective has any
+    double unserved_in_hours = 0.0;
     double stale = 0.0;
     double degraded_s = 0.0;
     double responded = 0.0;   ///< requests
@@ -249,6 +251,7 @@ class OutageObserver final : public Observer {
   bool too_long(std::size_t service, double outage_s) const;
   void count_miss(std::size_t service, Miss objective);
   void judge_requests();
+  bool judge_availability_by_requests(double until_s);
   double counted_s(double from_s, double to_s) const;
   void add_to_parts(Watch& watch, double until_s) const;
   void judge_parts(std::size_t service, double until_s);

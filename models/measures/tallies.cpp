@@ -32,6 +32,13 @@ TallyObserver::TallyObserver(const Model& model, const std::deque<CompiledGroup>
     }
   }
   for (std::size_t s = 0; s < services.size(); ++s) {
+    std::vector<std::size_t> rows;
+    for (std::size_t row = 0; questions.rpo_writes && row < copies_.size(); ++row) {
+      if (copies_[row].compiled->counted() &&
+          std::ranges::binary_search(services[s].groups, copies_[row].number))
+        rows.push_back(row);
+    }
+    if (rows.size() > 1) used_together_.insert(std::move(rows));
     if (!services[s].sessions) continue;
     const std::size_t row = sessions_.size();
     by_measure_[index(services[s].sessions->lost)] = {Said::What::lost, row, 0};
@@ -210,7 +217,7 @@ std::vector<TallyObserver::Copies::Loss> TallyObserver::incidents_of(const Copie
       reach_s = std::max(
           {reach_s, copies.each[i].reach_s, copies.each[i].t_s - first.t_s + first.reach_s});
     }
-    incidents.push_back({first.t_s, writes, reach_s});
+    incidents.push_back({first.t_s, writes, reach_s, first.origin});
   }
   return incidents;
 }
@@ -221,7 +228,7 @@ void TallyObserver::count_loss(Copies& copies) {
   const double reach_s = copies.written.reach_s(copies.at_once, copies.at_s);
   copies.lost += copies.at_once;
   copies.losses += 1.0;
-  copies.each.push_back({copies.at_s, copies.at_once, reach_s});
+  copies.each.push_back({copies.at_s, copies.at_once, reach_s, copies.origin});
   copies.writes.add(run_, copies.at_once, false);
   copies.reach_s.add(run_, reach_s, false);
   copies.reach_sum_s += reach_s;
@@ -282,7 +289,8 @@ void TallyObserver::signal_changed(const Moment& moment, SignalId signal, bool v
   }
 }
 
-void TallyObserver::lose_writes(Copies& copies, bool all, double t_s, double amount) {
+void TallyObserver::lose_writes(Copies& copies, bool all, const Moment& moment, double amount) {
+  const double t_s = moment.t_s;
   for (Buffer& buffer : buffers_) {
     if (buffer.number != copies.number) continue;
     buffer.settle(t_s);  // and all that waits is gone
@@ -291,11 +299,13 @@ void TallyObserver::lose_writes(Copies& copies, bool all, double t_s, double amo
   if (!counting_ || !(amount > 0)) return;
   if (all) {
     copies.data_losses += 1.0;
+    if (copies.compiled->lost == kNone<MeasureId>) copies.wiped_at_s.push_back(t_s);
     return;
   }
   if (copies.at_s != t_s) count_loss(copies);
   copies.at_once = copies.at_s == t_s ? copies.at_once + amount : amount;
   copies.at_s = t_s;
+  copies.origin = moment.origin;
 }
 
 void TallyObserver::lose_sessions(Sessions& s, double t_s, double amount) const {
@@ -368,7 +378,7 @@ void TallyObserver::earned(const Moment& moment, MeasureId measure, double amoun
       return leader_failed(commits_[said.row], moment.t_s);
     case Said::What::lost_writes:
     case Said::What::data_loss:
-      return lose_writes(copies_[said.row], said.what == Said::What::data_loss, moment.t_s, amount);
+      return lose_writes(copies_[said.row], said.what == Said::What::data_loss, moment, amount);
     case Said::What::lost:
       return lose_sessions(sessions_[said.row], moment.t_s, amount);
     default:
@@ -418,11 +428,10 @@ void TallyObserver::close_copies(double t_s, RunsSummary& summary) {
     copies->at_once = doomed;
     copies->at_s = t_s;
   }
+  for (Copies& copies : copies_) count_loss(copies);
+  judge_recovery_point(summary);
   lost_writes_ = 0.0;
-  bool within_writes = true;
-  bool within_time = true;
   for (Copies& copies : copies_) {
-    count_loss(copies);
     GroupSummary& sums = summary.groups[copies.number];
     if (copies.losses > 0) {
       sums.lost_writes.add(copies.lost, copies.losses);
@@ -434,19 +443,37 @@ void TallyObserver::close_copies(double t_s, RunsSummary& summary) {
     }
     if (copies.compiled->counted()) lost_writes_ += copies.lost;
     add_if_any(sums.data_losses, copies.data_losses);
-    for (const Copies::Loss& loss : incidents_of(copies)) {
-      if (loss.amount > questions_.rpo_writes.value_or(1e300)) {
-        within_writes = false;
-        too_many_.miss_at(loss.t_s);
-      }
-      if (loss.reach_s > questions_.rpo_s.value_or(1e300)) {
-        within_time = false;
-        too_far_.miss_at(loss.t_s);
-      }
-    }
     copies.lost = copies.losses = copies.data_losses = copies.reach_sum_s = 0.0;
     copies.each.clear();
+    copies.wiped_at_s.clear();
     copies.writes = copies.reach_s = {};
+  }
+}
+
+void TallyObserver::judge_recovery_point(RunsSummary& summary) {
+  constexpr double kAll = std::numeric_limits<double>::infinity();
+  bool within_writes = true;
+  bool within_time = true;
+  const auto judge = [&](const WriteLoss& loss) {
+    if (loss.amount > questions_.rpo_writes.value_or(kAll)) {
+      within_writes = false;
+      too_many_.miss_at(loss.t_s);
+    }
+    if (loss.reach_s > questions_.rpo_s.value_or(kAll)) {
+      within_time = false;
+      too_far_.miss_at(loss.t_s);
+    }
+  };
+  for (const Copies& copies : copies_) {
+    std::ranges::for_each(incidents_of(copies), judge);
+    for (const double t_s : copies.wiped_at_s) judge({t_s, kAll, kAll});
+  }
+  for (const std::vector<std::size_t>& rows : used_together_) {
+    std::vector<std::vector<WriteLoss>> by_group;
+    for (const std::size_t row : rows) {
+      if (!copies_[row].each.empty()) by_group.push_back(incidents_of(copies_[row]));
+    }
+    if (by_group.size() > 1) std::ranges::for_each(incidents_across_groups(by_group), judge);
   }
   summary.missed_rpo_writes += within_writes ? 0 : 1;
   summary.missed_rpo_s += within_time ? 0 : 1;

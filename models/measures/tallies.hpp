@@ -2,10 +2,12 @@
 #pragma once
 
 #include <deque>
+#include <set>
 #include <vector>
 
 #include "engine/measure/observer.hpp"
 #include "models/measures/outages.hpp"
+#include "models/measures/write_losses.hpp"
 #include "models/measures/written.hpp"
 
 namespace nines {
@@ -104,14 +106,13 @@ class TallyObserver final : public Observer {
     double lost = 0.0;
     double data_losses = 0.0;
     double losses = 0.0;
-    double at_once = 0.0;  ///< the loss of this moment
-    double at_s = kNot;    ///< which moment; kNot: it is counted
-    struct Loss {
-      double t_s;
-      double amount;
-      double reach_s;
-    };
+    double at_once = 0.0;           ///< the loss of this moment
+    double at_s = kNot;             ///< which moment; kNot: it is counted
+    SlotId origin = kNone<SlotId>;  ///< the fault at the root of that loss
+    using Loss = WriteLoss;
     std::vector<Loss> each;  ///< of the run
+    std::vector<double>
+        wiped_at_s;  ///< losses of all data of an array, whose writes are not followed
     /// When two were active. What is lost at the beginning and at the end of that is one incident.
     std::vector<std::pair<double, double>> splits;
     Spans writes, reach_s;
@@ -154,12 +155,13 @@ class TallyObserver final : public Observer {
   void listen_to(const CompiledGroup::Buffer& buffer, std::size_t group);
   void listen_to(const CompiledGroup::Failovers& failovers, std::size_t group);
   // What has been earned.
-  void lose_writes(Copies& copies, bool all, double t_s, double amount);
+  void lose_writes(Copies& copies, bool all, const Moment& moment, double amount);
   void lose_sessions(Sessions& sessions, double t_s, double amount) const;
   void leader_failed(Commits& commits, double t_s) const;
   void fail_over(Group& group, const Said& said, double t_s);
   void close_failovers(double t_s, RunsSummary& summary);
   void close_copies(double t_s, RunsSummary& summary);
+  void judge_recovery_point(RunsSummary& summary);
   void write(Copies& copies, double t_s) const;
   void count_loss(Copies& copies);
   Copies* copies_of(std::size_t group);
@@ -170,6 +172,8 @@ class TallyObserver final : public Observer {
   std::vector<Said> by_measure_;
   std::vector<Group> groups_;
   std::vector<Copies> copies_;
+  /// Rows of `copies_` that one service uses, for each service that uses several.
+  std::set<std::vector<std::size_t>> used_together_;
   std::vector<Commits> commits_;
   std::vector<Counted> counted_;
   std::vector<std::vector<std::pair<std::size_t, std::size_t>>> commits_of_;  ///< by evaluation

@@ -309,6 +309,7 @@ HostedComponent place_on_host(CompiledComponent& component,
     component.depends.push_back(hosts[h]);
   }
   hosted.hosts = std::move(hosts);
+  component.placed_on = hosted.here;
   hosted.ready = model.cell({component.name + "/ready", 0, 1, 1});
   component.host = model.any_of(component.name + "/host", runs);
   component.ready = model.flag(hosted.ready);

@@ -618,16 +618,29 @@ class Replication final : public Reaction {
     }
   }
 
+  /// Whether the primary serves. Where a replica is always stale, a primary that its clients cannot
+  /// reach counts as lost, so that `stale_promotion` applies to a network partition, too.
+  bool is_primary_serving(const Reading& r) const {
+    return alive(r) && (r.value(member(head(r)).could_serve) ||
+                        std::ranges::none_of(plan_.members, &Member::is_always_stale));
+  }
+
+  /// Whether a replica may be promoted without the consent of `stale_promotion`.
+  bool is_up_to_date(const Reading& r, Size m) const {
+    const Member& to = member(m);
+    // In a switchover the primary sends its last writes first.
+    if (to.is_always_stale && !(is_primary_serving(r) && connected(r, m))) return false;
+    const bool old = to.too_old != kNone<CellId> && r.cell(to.too_old) != 0;
+    const bool allowed = plan_.stale == Plan::Stale::within && !alive(r);
+    return !old && (r.cell(to.known) == 0 || allowed);
+  }
+
   void consider_promotion(Context& c) const {
     const Size h = head(c);
     const bool head_alive = alive(c);
+    const bool head_serves = is_primary_serving(c);
     bool somebody = false;  // who lacks no more than is allowed
     bool stale = false;     // and who does
-    const auto may = [&](const Member& to) {
-      const bool old = to.too_old != kNone<CellId> && c.cell(to.too_old) != 0;
-      const bool allowed = plan_.stale == Plan::Stale::within && !head_alive;
-      return !old && (c.cell(to.known) == 0 || allowed);
-    };
     for (Size m = 0; m < count(); ++m) {
       const Member& to = member(m);
       if (m == h) continue;
@@ -637,29 +650,29 @@ class Replication final : public Reaction {
                  (head_alive && reaches(c, h, m))) {
         c.set(to.known, 1);
       }
-      const bool there = c.value(to.usable) && whole(c, m);
-      somebody = somebody || (there && may(to));
-      stale = stale || (there && !may(to));
+      if (!c.value(to.usable) || !whole(c, m)) continue;
+      const bool is_cut_off = head_alive && !head_serves && !c.value(to.could_serve);
+      if (!is_cut_off) (is_up_to_date(c, m) ? somebody : stale) = true;
     }
     if (plan_.allow_stale != kNone<TimerId>) {
-      if (head_alive || somebody || !stale) {
+      if (head_serves || somebody || !stale) {
         c.cancel(plan_.allow_stale);
-        if (head_alive) c.set(plan_.stale_may, 0);
+        if (head_serves) c.set(plan_.stale_may, 0);
       } else if (c.cell(plan_.stale_may) == 0 && !c.pending(plan_.allow_stale)) {
         c.start(plan_.allow_stale, plan_.stale_after);
       }
     }
     bool newest = false;  // it is not gone for good
     for (Size m = 0; m < count(); ++m) {
-      newest = newest || (whole(c, m) && (m == h || !lacks(c, m)));
+      newest = newest || (whole(c, m) && (m == h || (!lacks(c, m) && !member(m).is_always_stale)));
     }
-    const bool stale_may = !head_alive && (plan_.stale == Plan::Stale::at_once ||
-                                           c.cell(plan_.stale_may) != 0 || !newest);
-    const bool may_serve = head_alive || somebody || !stale || stale_may || !plan_.promotes;
+    const bool stale_may = !head_serves && (plan_.stale == Plan::Stale::at_once ||
+                                            c.cell(plan_.stale_may) != 0 || !newest);
+    const bool may_serve = head_serves || somebody || !stale || stale_may || !plan_.promotes;
     c.set(plan_.newest_there, may_serve ? 1 : 0);
     for (Size m = 0; m < count(); ++m) {
       const Member& to = member(m);
-      const bool fit = m == h || may(to) || stale_may || !plan_.promotes;
+      const bool fit = m == h || is_up_to_date(c, m) || stale_may || !plan_.promotes;
       c.set(to.fit, whole(c, m) && fit ? 1 : 0);
       const int ranks = static_cast<int>(count());
       c.set(to.worth, m == h ? 0 : lacks(c, m) ? ranks + c.cell(to.lacks) : to.rank);

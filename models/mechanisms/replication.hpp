@@ -31,7 +31,9 @@ struct ReplicationPlan {
     std::optional<std::size_t> from;    ///< the copy that it gets them from; none: the head
     Mode mode = Mode::asynchronous;
     double most_per_s = std::numeric_limits<double>::infinity();  ///< writes that it can carry
-    bool degrades = false;       ///< synchronous, but for a time-out
+    bool degrades = false;  ///< synchronous, but for a time-out
+    /// It counts as stale even while it streams, because it may lack the last writes.
+    bool is_always_stale = false;
     int rank = 0;                ///< of those who lack nothing, the least is promoted first
     LawId lag = kNone<LawId>;    ///< the window of `unsent`
     LawId delay = kNone<LawId>;  ///< the window of `wire`

@@ -366,8 +366,8 @@ void check_active(const Rules& rules) {
 
 GroupStructure structure_of_active(const GroupFacts& group) {
   const auto need = static_cast<std::size_t>(group.settings->number("need"));
-  GroupStructure found{need, need, takeover_may_fail(*group.settings),
-                       takeover_takes_time(*group.settings)};
+  GroupStructure found{need, need};
+  add_failover_limits(*group.settings, found);
   if (group.settings->has("backup")) {
     found.takes_time.emplace_back("members in backup serve only while no other is in view");
   }

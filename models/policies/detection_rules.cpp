@@ -149,24 +149,23 @@ void Rules::tracked_fits(const NamedAt& mode) const {
                            mode.name));
 }
 
-std::vector<std::string> takeover_takes_time(const Settings& settings) {
-  std::vector<std::string> takes;
-  if (settings.chosen("detection") != "perfect") takes.emplace_back("detection takes time");
-  if (settings.law("takeover")->mean() > 0) takes.emplace_back("takeover takes time");
-  return takes;
-}
-
-std::vector<std::string> takeover_may_fail(const Settings& settings) {
-  std::vector<std::string> may;
+void add_failover_limits(const Settings& settings, GroupStructure& structure) {
+  if (settings.chosen("detection") != "perfect")
+    structure.takes_time.emplace_back("detection takes time");
+  if (settings.law("takeover")->mean() > 0)
+    structure.takes_time.emplace_back("takeover takes time");
   if (settings.number("automatic") < 1.0) {
-    may.emplace_back("takeover may need a person");
+    const bool somebody_comes =
+        settings.has("otherwise") && std::isfinite(settings.law("otherwise")->mean());
+    (somebody_comes ? structure.not_seen : structure.other_causes)
+        .emplace_back("takeover may need a person");
   }
-  if (settings.number_or("fails_on_demand", 0.0) > 0) may.emplace_back("a takeover may fail");
+  if (settings.number_or("fails_on_demand", 0.0) > 0)
+    structure.other_causes.emplace_back("a takeover may fail");
   if (settings.chosen("detection") == "health_check" &&
       settings.record("detection").record("health_check").number("errs") > 0) {
-    may.emplace_back("checks may fail though the members are up");
+    structure.other_causes.emplace_back("checks may fail though the members are up");
   }
-  return may;
 }
 
 }  // namespace nines

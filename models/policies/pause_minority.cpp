@@ -168,7 +168,10 @@ void check_pausing(const Rules& rules) {
 
 GroupStructure structure_of_pausing(const GroupFacts& group) {
   const auto need = static_cast<std::size_t>(group.settings->number("need"));
-  return {need, need, {"members that see too few others stop"}, {}};
+  return {.need = need,
+          .need_for_reads = need,
+          .takes_time = {"members that see too few others stop"},
+          .majority = group.members.size() / 2 + 1};
 }
 
 }  // namespace

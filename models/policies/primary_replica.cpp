@@ -284,6 +284,14 @@ void take_stale_promotion(ReplicationPlan& plan, const Settings& settings,
   if (stale == "after") {
     plan.stale_after = model.law(settings.record("stale_promotion").law("after"));
   }
+  // Patroni 3 with synchronous_mode and SQL Server's availability groups fail over by themselves
+  // only to synchronous replicas. Without any, the default is to promote a streaming replica.
+  const bool is_strict =
+      settings.given("stale_promotion") ||
+      std::ranges::count(plan.members, Mode::synchronous, &ReplicationPlan::Member::mode) > 0;
+  if (!is_strict || !plan.promotes || (stale != "never" && stale != "after")) return;
+  for (ReplicationPlan::Member& member : plan.members)
+    member.is_always_stale = member.unsent != kNone<FluidId> || member.wire != kNone<FluidId>;
 }
 
 void add_cells(ReplicationPlan& plan, const std::string& group, ModelBuilder& model) {
@@ -600,9 +608,9 @@ Policy primary_replica_policy() {
                "Longest time whose writes a promoted copy may lack (Patroni: "
                "maximum_lag_on_failover; Redis Cluster: cluster-replica-validity-factor). The lag "
                "of the stream counts, too: a copy that always lags more is never promoted.")},
-          "Whether a copy that is known to lack acknowledged writes is promoted while the newest "
-          "copy "
-          "is down.")
+          "Whether a replica that may lack acknowledged writes is promoted while the newest one is "
+          "down. That includes a lagging asynchronous replica, unless the key is left out and the "
+          "group has no synchronous replica.")
           .by_default("never",
                       "nothing is lost that may come back; Patroni 3 allows 1 MiB "
                       "(maximum_lag_on_failover)"));

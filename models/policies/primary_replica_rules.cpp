@@ -293,18 +293,48 @@ void none_is_promoted(const Rules& rules, const std::string& detection) {
   }
 }
 
-/// Without how many copies beside the primary no write is ever acknowledged, where that is the same
-/// for each primary: all are synchronous, and waited for without end.
-std::size_t must_acknowledge(const GroupFacts& group) {
+const Settings& stream_setting(const GroupFacts& group, const MemberFacts& member,
+                               const char* key) {
+  const bool is_own = member.stream != nullptr && member.stream->has(key);
+  return is_own ? *member.stream : group.settings->record("replication");
+}
+
+const std::string& stream_mode(const GroupFacts& group, const MemberFacts& member) {
+  return stream_setting(group, member, "mode").text("mode");
+}
+
+/// Counts only the synchronous replicas if the primary waits for them without a timeout. Returns
+/// false if it does not.
+bool count_synchronous_replicas(const GroupFacts& group, GroupStructure& structure) {
   const Settings& by = group.settings->record("replication");
-  const bool strict = !by.has("degrade_after") &&
-                      std::ranges::all_of(group.members, [&](const MemberFacts& member) {
-                        const bool own = member.stream != nullptr && member.stream->has("mode");
-                        return (own ? *member.stream : by).text("mode") == "synchronous";
-                      });
-  if (!strict) return 0;
-  const auto others = static_cast<double>(group.members.size() - 1);
-  return static_cast<std::size_t>(by.number_or("acknowledged_by", others));
+  if (by.has("degrade_after") || stream_mode(group, group.members.front()) != "synchronous")
+    return false;
+  for (const MemberFacts& member : group.members)
+    structure.counts.push_back(stream_mode(group, member) == "synchronous" ? 1 : 0);
+  const auto others = static_cast<double>(std::ranges::count(structure.counts, 1) - 1);
+  structure.need =
+      1 + static_cast<std::size_t>(std::min(others, by.number_or("acknowledged_by", others)));
+  return structure.need > 1;
+}
+
+/// Leaves out the replicas that `stale_promotion: never` keeps from being promoted.
+void count_promotable_replicas(const GroupFacts& group, GroupStructure& structure) {
+  const Settings& s = *group.settings;
+  structure.counts.clear();
+  const bool has_synchronous = std::ranges::any_of(group.members, [&](const MemberFacts& member) {
+    return stream_mode(group, member) == "synchronous" ||
+           stream_mode(group, member) == "semi_synchronous";
+  });
+  if (s.chosen("stale_promotion") != "never" || !(has_synchronous || s.given("stale_promotion")))
+    return;
+  for (const MemberFacts& member : group.members) {
+    const std::string& mode = stream_mode(group, member);
+    const bool lags = mode == "periodic" ||
+                      (mode == "asynchronous" &&
+                       (stream_setting(group, member, "lag").law("lag")->mean() > 0 ||
+                        stream_setting(group, member, "delay").number_or("delay", 0.0) > 0));
+    structure.counts.push_back(lags && &member != group.members.data() ? 0 : 1);
+  }
 }
 
 /// What only shards have that watch one another.
@@ -367,9 +397,16 @@ void check_primary_replica(const Rules& rules) {
 
 GroupStructure structure_of_primary_replica(const GroupFacts& group) {
   GroupStructure found = structure_of_roles(group);
-  found.need = 1 + must_acknowledge(group);
-  found.need_for_reads = 1;
-  found.not_seen.emplace_back("which copy has which writes, and who must acknowledge them");
+  const Settings& by = group.settings->record("replication");
+  if (!count_synchronous_replicas(group, found) && !by.has("min_replicas"))
+    count_promotable_replicas(group, found);
+  const auto with_followers = 1 + static_cast<std::size_t>(by.number_or("min_replicas", 0.0));
+  if (with_followers > found.need) {
+    found.need = with_followers;
+    found.counts.clear();
+  }
+  found.is_counted_by_member = found.need > 1;
+  found.takes_time.emplace_back("a replica that returns must catch up");
   return found;
 }
 

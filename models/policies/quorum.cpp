@@ -128,7 +128,9 @@ void react_led(CompiledGroup& group, const GroupView& view, const Settings& sett
   const Settings& by = settings.record("election").record(how);
   const LawPtr& handover = by.law(by.has("handover") ? "handover" : "takes");
   if (handover->mean() > 0) plan.handover = model.law(handover);
-  if (how == "delay") {
+  if (group.members.size() == 1 && view.witness == nullptr) {
+    plan.takes = model.law(deterministic(0.0));  // the only voter has no election to wait for
+  } else if (how == "delay") {
     plan.takes = model.law(by.law("takes"));
   } else {
     const double e_s = by.number("timeout");
@@ -466,12 +468,13 @@ Parameter election_key() {
 
 Parameter placement_key() {
   return word(
-      "placement", {"mixed", "neighbours"},
-      "Members that hold the copies of a key; with `shards` and without a leader. mixed: any "
-      "members, in different domains as far as there are enough, so that any two of them "
-      "share some keys (Cassandra: num_tokens is 16, before 4.0 256). neighbours: successive "
-      "members of the list, as with one token each. Default: mixed where members hold several "
-      "shards.");
+      "placement", {"mixed", "neighbours", "random"},
+      "Members that hold the replicas of a key; with `shards` and without a leader. mixed: any "
+      "members in different domains, as far as there are enough, so that any two of them share "
+      "some keys (Cassandra: NetworkTopologyStrategy; num_tokens is 16, before 4.0 256). random: "
+      "any members, whatever their domains (SimpleStrategy with many tokens). neighbours: "
+      "successive members of the list, as with one token each. Default: mixed where members hold "
+      "several shards.");
 }
 
 }  // namespace

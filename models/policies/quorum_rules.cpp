@@ -36,7 +36,7 @@ bool mixes_keys(const Settings& s, std::size_t members) {
   const double copies = s.number_or("copies", static_cast<double>(members));
   if (!s.has("shards") || is_led(s) || s.has("votes")) return false;
   if (copies >= static_cast<double>(members)) return false;
-  if (s.has("placement")) return s.text("placement") == "mixed";
+  if (s.has("placement")) return s.text("placement") != "neighbours";
   return s.number("shards") * copies > static_cast<double>(members);
 }
 
@@ -50,9 +50,11 @@ void placement_fits(const Rules& rules) {
     rules.no_effect("placement", "each member holds all keys", "write copies: 3");
   }
   if (is_led(s)) rules.no_effect("placement", "each shard has a leader, and members of its own");
-  if (s.has("votes") && s.has("placement") && s.text("placement") == "mixed") {
-    rules.tell(s.at("placement"), "'placement: mixed' with 'votes' is not supported yet",
-               "write placement: neighbours");
+  if (s.has("votes") && s.has("placement") && s.text("placement") != "neighbours") {
+    rules.tell(
+        s.at("placement"),
+        fmt::format("'placement: {}' with 'votes' is not supported yet", s.text("placement")),
+        "write placement: neighbours");
   }
 }
 
@@ -247,10 +249,14 @@ GroupStructure structure_of_quorum(const GroupFacts& group) {
                            ? s.number_or("read_quorum", majority)
                            : std::min(writes, majority - (s.has("witness") ? 1.0 : 0.0));
   GroupStructure found{static_cast<std::size_t>(writes), static_cast<std::size_t>(reads)};
-  if (led) found.takes_time.emplace_back("an election takes time");
+  if (led && (group.members.size() > 1 || group.witness))
+    found.takes_time.emplace_back("an election takes time");
   if (group.data_may_go()) found.takes_time.emplace_back("lost data takes time to be copied");
-  if (group.witness) found.not_seen.emplace_back("a leader needs a majority of votes");
-  if (group.networked) found.not_seen.emplace_back("who of its members reaches whom");
+  if (led) found.majority = static_cast<std::size_t>(nines::majority(s, group.members.size()));
+  if (group.networked) {
+    found.is_counted_by_member = true;
+    found.takes_time.emplace_back("its members must reach one another");
+  }
   return found;
 }
 

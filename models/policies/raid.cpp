@@ -257,7 +257,7 @@ GroupStructure structure_of_disks(const GroupFacts& group) {
   const auto need = static_cast<std::size_t>(std::max(s.number_or("need", 1), holding));
   GroupStructure found{need, need, {}, {"lost data takes time to be rebuilt"}};
   if (s.number_or("read_errors", 0.0) > 0) {
-    found.not_seen.emplace_back("a rebuild may meet a read error");
+    found.other_causes.emplace_back("a rebuild may meet a read error");
   }
   return found;
 }

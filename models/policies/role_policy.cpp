@@ -98,6 +98,11 @@ LawId law_or_none(const LawPtr& law, ModelBuilder& model) {
   return law ? model.law(law) : kNone<LawId>;
 }
 
+/// Without a standby member there is no failover: a repaired member serves again at once.
+bool has_standby(const CompiledGroup& group) {
+  return std::ssize(group.members) > group.roles.places;
+}
+
 void take_times(RolesPlan::Member& row, const Settings& settings, const RoleRules& rules,
                 const Detection& detection, std::size_t i, ModelBuilder& model) {
   const LawPtr& takeover = settings.law("takeover");
@@ -125,6 +130,15 @@ MeasureId refusals(const CompiledGroup::Member& member, ModeId on_demand, ModelB
   const std::vector<CompiledMode>& modes = member.component->modes;
   const auto mode = std::ranges::find(modes, on_demand, &CompiledMode::id);
   return model.measure(fmt::format("{}{}/{}", kRefused, member.name(), mode->name));
+}
+
+void follow_planned_stops(const CompiledComponent& component, RolesPlan::Member& row,
+                          Watches& watches, ModelBuilder& model) {
+  if (component.stays == kNone<SignalId>) return;
+  row.stays = component.stays;
+  watches.follow(row.stays);
+  if (component.followed_after_s > 0)
+    row.followed = model.law(deterministic(component.followed_after_s));
 }
 
 /// What is followed of member i, in a plan whose own settings are there.
@@ -175,6 +189,7 @@ RolesPlan::Member role_of(const CompiledGroup& group, const GroupView& view,
     row.step_down = model.timer(of + "/step down");
   }
   take_times(row, settings, rules, detection, i, model);
+  if (!has_standby(group)) row.takes_over = row.takes_over_alone = model.law(deterministic(0.0));
   row.clock = NoticeClock(of, row.noticed, model);
   if (!view.reach.empty()) {
     row.reach = view.reach[i];
@@ -185,15 +200,10 @@ RolesPlan::Member role_of(const CompiledGroup& group, const GroupView& view,
     watches.follow(row.reach_witness);
   }
   row.on_demand = mode_on_demand(member);
-  if (rules.fails_on_demand > 0 && row.on_demand != kNone<ModeId>) {
+  if (plan.fails_on_demand > 0 && row.on_demand != kNone<ModeId>) {
     row.refused = refusals(member, row.on_demand, model);
   }
-  if (member.component != nullptr && member.component->stays != kNone<SignalId>) {
-    row.stays = member.component->stays;
-    watches.follow(row.stays);
-    const double late_s = member.component->followed_after_s;
-    if (late_s > 0) row.followed = model.law(deterministic(late_s));
-  }
+  if (member.component != nullptr) follow_planned_stops(*member.component, row, watches, model);
   row.unnoticed = model.cell_of(group.failovers.watched[i].unnoticed);
   row.noticed_once = group.failovers.watched[i].noticed;
   return row;
@@ -211,7 +221,7 @@ void react_roles(CompiledGroup& group, const GroupView& view, const Settings& se
   plan.by_peers = detection.by_peers;
   plan.automatic = settings.number("automatic");
   if (settings.has("otherwise")) plan.otherwise = model.law(settings.law("otherwise"));
-  plan.fails_on_demand = rules.fails_on_demand;
+  plan.fails_on_demand = has_standby(group) ? rules.fails_on_demand : 0.0;
   const bool vrrp = !detection.listens_s.empty();
   plan.fails_back = vrrp ? detection.preempts : settings.text("failback") != "none";
   plan.failback_outage = model.law(settings.law("failback_takes"));
@@ -345,14 +355,18 @@ void check_roles(const Rules& rules) {
 GroupStructure structure_of_roles(const GroupFacts& group) {
   const Settings& s = *group.settings;
   GroupStructure found;
-  found.takes_time = takeover_takes_time(s);
-  found.not_seen = takeover_may_fail(s);
+  if (static_cast<double>(group.members.size()) > s.number_or("active", 1.0)) {
+    add_failover_limits(s, found);
+  } else if (s.chosen("detection") != "perfect") {
+    found.takes_time.emplace_back("detection takes time");
+  }
   if (s.text("failback") != "none" && s.law("failback_takes")->mean() > 0) {
     found.takes_time.emplace_back("failback takes time");
   }
-  if (s.truth("quorum") || group.witness) {
-    found.not_seen.emplace_back("roles need a majority of votes");
-  }
+  if (!s.truth("quorum") && !group.witness) return found;
+  const std::size_t votes = group.members.size() + (group.witness ? 1 : 0);
+  // With `goes_on` only a failover needs the majority, and two votes never give one.
+  if (!s.truth("goes_on") || votes > 2) found.majority = votes / 2 + 1;
   return found;
 }
 

@@ -112,17 +112,23 @@ class Rules {
   Tell tell_;
 };
 
-/// What `nines spof` must know of a group: a second reading, which `prepare` never uses.
+/// What the search for cut sets must know of a group. It is read from the settings a second time,
+/// independently of `prepare`, so that the two check each other.
 struct GroupStructure {
   std::size_t need = 1;                      ///< of its members, or their votes
   std::size_t need_for_reads = 1;            ///< the same
-  std::vector<std::string> not_seen = {};    ///< may take it down, and is in no set of components
+  std::vector<std::string> not_seen = {};    ///< may take it down, and is in no cut set
   std::vector<std::string> takes_time = {};  ///< so that components do not fail independently
+  /// The same as `not_seen`, for what a simulated failure of one part does not show either.
+  std::vector<std::string> other_causes = {};
+  /// Votes that a serving member must reach, its own and the witness's included. 0: none.
+  std::size_t majority = 0;
+  /// Whether a serving member must reach `need` members. Otherwise the client must.
+  bool is_counted_by_member = false;
+  /// By member: 0 if it does not count towards `need` for writes. Empty: all count.
+  std::vector<int> counts = {};
 };
-/// What takes time between a failure and the moment at which another member serves.
-std::vector<std::string> takeover_takes_time(const Settings& settings);
-/// What may keep the other members from serving after one failure, by chance: for
-/// `GroupStructure::not_seen`.
-std::vector<std::string> takeover_may_fail(const Settings& settings);
+/// Adds what delays a failover, and what may make it fail by chance.
+void add_failover_limits(const Settings& settings, GroupStructure& structure);
 
 }  // namespace nines

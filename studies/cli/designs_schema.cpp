@@ -59,7 +59,9 @@ std::string plan_schema() {
   const Json judged = object({{"measure", kText}}, {{"at_least", kNumber},
                                                     {"at_most", kNumber},
                                                     {"mean", estimate},
-                                                    {"met_in_years", estimate}});
+                                                    {"met_in_years", estimate},
+                                                    {"met_in_lifetimes", estimate},
+                                                    {"required_share", kNumber}});
   const auto said = [](Json schema, const char* help) {
     schema["description"] = help;
     return schema;

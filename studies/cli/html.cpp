@@ -153,8 +153,8 @@ std::string designs_table(const ReportParts& parts, const std::string& service,
       with_copies = s.runs_with_copies;
       any_too_narrow = any_too_narrow || is_too_narrow(s);
       out += std::isinf(s.nines.low) ? "<td>never down</td>"
-             : s.none_seen           ? fmt::format("<td>≥ {:.2f}</td>", s.nines.low)
-                           : cell(s.nines, [](double x) { return fmt::format("{:.2f}", x); });
+             : s.none_seen ? fmt::format("<td>≥ {:.2f}</td>", std::min(kMostNines, s.nines.low))
+                           : cell(s.nines, [](double x) { return nines_text(x); });
       out += cell(s.downtime_per_year_s, duration, is_too_narrow(s) ? " !" : "");
       out += cell(s.outages_per_year, number);
     }

@@ -57,6 +57,8 @@ Json objectives_json(const PlannedDesign& d) {
     Json one = {{"measure", o.measure}, {o.at_least ? "at_least" : "at_most", o.limit}};
     if (o.mean) one["mean"] = json_of(*o.mean);
     if (o.years_met) one["met_in_years"] = json_of(*o.years_met);
+    if (o.lifetimes_met) one["met_in_lifetimes"] = json_of(*o.lifetimes_met);
+    if (o.lifetimes_met) one["required_share"] = o.required_share;
     all.push_back(std::move(one));
   }
   return all;
@@ -77,18 +79,33 @@ std::string load_text(const TooSmall& why) {
   return "too small: " + why.bottleneck->text();
 }
 
-/// "misses outages a year by 0.31", or in how few years an objective of single outages is met.
+/// An objective as the file calls it.
+std::string key_of(const std::string& measure) {
+  return measure == "unavailability" ? "availability"
+         : measure == "rto_s"        ? "rto"
+         : measure == "rpo_writes"   ? "rpo"
+         : measure == "rpo_s"        ? "rpo_time"
+                                     : said_of(measure);
+}
+
+/// "violated in 71 % of lifetimes".
+std::string violated_text(const Estimate& met) {
+  return met.value < 1.0 ? fmt::format("violated in {} % of lifetimes",
+                                       without_exponent(100 * (1 - met.value), 2))
+                         : fmt::format("violated in less than {} % of lifetimes",
+                                       without_exponent(100 * (1 - met.low), 2));
+}
+
+/// "misses outages a year by 0.31", or how likely an RTO or RPO is violated.
 std::string miss_text(const PlannedDesign& d) {
-  const std::string what = d.missed == "unavailability" ? "availability"
-                           : d.missed == "rto_s"        ? "rto"
-                           : d.missed == "rpo_writes"   ? "rpo"
-                           : d.missed == "rpo_s"        ? "rpo_time"
-                                                        : said_of(d.missed);
+  const std::string what = key_of(d.missed);
+  if (d.missed == "request_availability" &&
+      std::ranges::count(d.objectives, d.missed, &JudgedObjective::measure) == 0)
+    return "misses availability, as failed requests count unless the service sets serves_at_least";
   for (const JudgedObjective& o : d.objectives) {
     if (o.measure != d.missed) continue;
-    if (!o.mean) {
-      return fmt::format("misses {} in {:.0f} % of years", what, 100 * (1 - o.years_met->value));
-    }
+    if (o.lifetimes_met) return fmt::format("misses {}: {}", what, violated_text(*o.lifetimes_met));
+    if (!o.mean) break;
     const double by = o.at_least ? o.limit - o.mean->value : o.mean->value - o.limit;
     if (!(by > 0) || !std::isfinite(by)) break;
     if (d.missed == "unavailability") {
@@ -185,7 +202,11 @@ std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, cons
   }
   if (o.rpo_writes) single.push_back("rpo " + number(*o.rpo_writes) + " writes");
   if (o.rpo_s) single.push_back("rpo_time " + duration(*o.rpo_s));
-  if (!single.empty()) out += "  to meet in most years: " + joined(single, ", ") + "\n";
+  if (!single.empty()) {
+    out += fmt::format("  to meet without a violation in {:.10g} % of lifetimes of {}: {}\n",
+                       100.0 * study.plan.lifetimes_without_violation,
+                       span(loaded.base->topology->costs.lifetime_s), joined(single, ", "));
+  }
   out += horizon_text(result.horizon);
   const std::string tolerance =
       study.plan.bounds.empty()
@@ -230,6 +251,10 @@ std::string chosen_text(const Study& study, const PlanResult& result, const Pain
                            ? std::string("all years that were seen")
                            : percent(met->value, 0.5 * (met->high - met->low)) + " % of years");
   }
+  for (const JudgedObjective& o : chosen.objectives) {
+    if (o.lifetimes_met)
+      out += fmt::format("  {} is {}\n", key_of(o.measure), violated_text(*o.lifetimes_met));
+  }
   if (const std::string overload = allowed_overload(chosen); !overload.empty()) {
     out += paint.warm("  " + overload + ": 'serves_at_least' says that this is enough") + "\n";
   }
@@ -257,7 +282,7 @@ std::vector<std::string> figures_of(const PlannedDesign& d, std::size_t columns)
       cells.push_back(amount_of(o.measure, o.mean->value, half));
     }
     if (!o.mean && !o.years_met && has_column(o)) cells.emplace_back("·");
-    if (o.years_met) cells.push_back(fmt::format("{:.0f} %", 100 * o.years_met->value));
+    if (const auto met = o.share_met()) cells.push_back(fmt::format("{:.0f} %", 100 * met->value));
   }
   cells.push_back(grouped(d.runs));
   return cells;
@@ -301,7 +326,8 @@ std::string designs_text(const Study& study, const PlanResult& result, const Pai
   if (seen != result.designs.end()) {
     for (const JudgedObjective& o : seen->objectives) {
       if (has_column(o) && (o.mean || !o.years_met)) heads.push_back(said_of(o.measure));
-      if (o.years_met) heads.push_back(o.mean ? "years met" : said_of(o.measure) + " met");
+      if (o.years_met)
+        heads.push_back(o.mean ? "years met" : key_of(o.measure) + ": lifetimes met");
     }
   }
   heads.emplace_back("runs");

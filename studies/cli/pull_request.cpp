@@ -43,8 +43,7 @@ std::string headline_of(const ComparedDesign& design) {
   }
   if (most == nullptr) return {};
   const auto nines = [](const Estimate& u) {
-    return u.value > 0 ? fmt::format("{:.2f}", std::max(0.0, -std::log10(u.value)))
-                       : std::string("no outage seen");
+    return u.value > 0 ? nines_text(-std::log10(u.value)) : std::string("no outage seen");
   };
   const Per& per = design.estimates.per;
   return fmt::format("**Downtime of {}: {} {}** ({} → {} nines){}\n\n", as_code(most->service),

@@ -9,6 +9,7 @@
 
 #include "engine/base/json.hpp"
 #include "nines_version.hpp"
+#include "studies/data_loss.hpp"
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
 
@@ -77,7 +78,18 @@ void add(Json& json, const std::vector<SeldomSeen>& warnings) {
   }
 }
 
-Json service_json(const ServiceEstimates& s) {
+void add(Json& json, const ServiceDataLoss& loss) {
+  if (loss.groups.empty()) return;
+  json["data_groups"] = loss.groups;
+  for (const auto& [key, sum] : {std::pair{"lost_writes_per_year", loss.lost_writes_per_year},
+                                 std::pair{"losses_per_year", loss.losses_per_year},
+                                 std::pair{"data_losses_per_year", loss.data_losses_per_year}}) {
+    if (sum) json[key] = json_of(*sum);
+  }
+}
+
+Json service_json(const Estimates& estimates, std::size_t service) {
+  const ServiceEstimates& s = estimates.services[service];
   Json json = Json::object();
   const bool to_the_end = !s.until_first_outage;
   for (const ServiceMeasure& measure : service_measures()) {
@@ -113,6 +125,12 @@ Json service_json(const ServiceEstimates& s) {
     json["unlisted_share"] = json_of(s.unlisted_share);
   }
   add(json, s.seldom);
+  add(json, data_loss_of(estimates, s));
+  if (!s.single_failures) return json;
+  json["single_points"] = Json::array();
+  for (const ProvenPoint& point : s.single_failures->single_points)
+    json["single_points"].push_back({{"component", point.name}, {"why", point.why}});
+  add_pauses(json, *s.single_failures);
   return json;
 }
 
@@ -198,6 +216,14 @@ std::vector<Checked> checked(const Report& report, std::size_t s) {
   return rows;
 }
 
+void add_pauses(Json& service, const SingleFailures& failures) {
+  service["pauses"] = Json::array();
+  for (const Pause& pause : failures.pauses) {
+    service["pauses"].push_back(
+        {{"component", pause.part}, {"length_s", pause.length_s}, {"until", name_of(pause.until)}});
+  }
+}
+
 std::string version() { return NINES_VERSION; }
 
 Json json_head(const char* command, const Topology& topology, const Row& before) {
@@ -233,7 +259,7 @@ std::string report_json(const Report& report) {
   json["services"] = Json::object();
   for (std::size_t i = 0; i < estimates.services.size(); ++i) {
     const ServiceEstimates& s = estimates.services[i];
-    const Json one = told(service_json(s), [&] { return service_json(of_runs.services[i]); });
+    const Json one = told(service_json(estimates, i), [&] { return service_json(of_runs, i); });
     if (!s.part_of) {
       json["services"][s.name] = one;
       continue;
@@ -252,6 +278,9 @@ std::string report_json(const Report& report) {
     Json& objective = json["objectives"][o.of.empty() ? o.name : o.name + ":" + o.of];
     objective = {{"target", o.target}, {"met_probability", json_of(o.met)}};
     if (o.met_on_average) objective["met_on_average"] = *o.met_on_average;
+    if (o.met_counting_requests)
+      objective["met_probability_counting_requests"] = json_of(*o.met_counting_requests);
+    objective["verdict"] = name_of(status_of(o, report.gate));
   }
   if (report.doubt != nullptr) json["input_uncertainty"] = doubt_json(report);
   if (estimates.costs) {

@@ -7,6 +7,7 @@
 #include "studies/exact.hpp"
 #include "studies/figures.hpp"
 #include "studies/input_doubt.hpp"
+#include "studies/objectives.hpp"
 #include "topologies/structure/structure.hpp"
 
 namespace nines::cli {
@@ -19,6 +20,7 @@ struct Report {
   bool memoryless = false;
   const Exact* exact = nullptr;       ///< with --check-exact: what the figures should be
   const InputDoubt* doubt = nullptr;  ///< with --input-uncertainty
+  double gate = kDefaultGate;         ///< share of the runs that must meet each objective
 };
 
 /// An estimate and what it should be.
@@ -40,6 +42,9 @@ inline Json json_of(const Estimate& estimate) { return row_of(estimate).json(); 
 inline Row csv_row(const Figure& figure, bool table, const char* subject = "service") {
   return table ? table_row_of(figure) : row_of(figure, subject);
 }
+
+/// Adds the list `pauses` to the JSON of a service, for `run` and `spof`.
+void add_pauses(Json& service, const SingleFailures& failures);
 
 /// How much hangs on an element; null where that is not known.
 Row importance_of(const Structure& structure, std::uint32_t element);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "studies/cli/summary/findings.hpp"
 
 namespace nines::cli {
 namespace {
@@ -268,11 +269,13 @@ std::string spread_text(const Report& report, const ServiceEstimates& s, const P
   return out;
 }
 
-std::string shedding_text(const ServiceEstimates& s, const std::string& per, const Paint& paint) {
-  if (!sheds_load(s) || !s.request_availability || !s.degraded_per_year_s) return {};
-  return row("", paint.bad(fmt::format("but it sheds load for {} {}: {} % of the requests fail",
-                                       duration(s.degraded_per_year_s->value), per,
-                                       number(100.0 * (1.0 - s.request_availability->value)))));
+std::string failed_requests_text(const ServiceEstimates& s, const std::string& per,
+                                 const Paint& paint) {
+  if (!is_led_by_requests(s) || !s.degraded_per_year_s) return {};
+  return row("", paint.bad(fmt::format(
+                     "but {} % of the requests fail, most of them in {} {} while it is up",
+                     number(100.0 * failed_share_of(s).value_or(Estimate{}).value),
+                     duration(s.degraded_per_year_s->value), per)));
 }
 
 /// Members that take turns are busy for a part of the time each: their group stands for them.
@@ -304,7 +307,10 @@ std::string looks_text(const Topology& topology, const ServiceEstimates& s, cons
   for (FigureEstimate& figure : figures) {
     if (figure.measure->key.starts_with("utilisation")) put_busiest_first(topology, figure);
   }
-  if (single.empty()) return figures_text(figures, per, paint);
+  std::string pauses;
+  for (const std::string& line : pause_phrases(Wording(Language::english), s, kMostBlamedInText))
+    pauses += row(pauses.empty() ? "pauses" : "", line);
+  if (single.empty()) return pauses + figures_text(figures, per, paint);
   std::erase_if(figures, [](const FigureEstimate& f) { return f.measure->key == "time_at_risk"; });
   const std::string more = single.size() > kMostBlamedInText
                                ? fmt::format(" and {} more", single.size() - kMostBlamedInText)
@@ -312,7 +318,7 @@ std::string looks_text(const Topology& topology, const ServiceEstimates& s, cons
   return row("at risk",
              paint.warm("always; single point of failure: " +
                         without_domain(joined(first_of(single, kMostBlamedInText), ", ")) + more)) +
-         figures_text(figures, per, paint);
+         pauses + figures_text(figures, per, paint);
 }
 
 /// Of a service that was down in some run.
@@ -322,12 +328,15 @@ std::string downtime_text(const Report& report, const ServiceEstimates& s, const
   const auto as_percent = [&](double a) {
     return percent(a, 0.5 * (s.availability.high - s.availability.low));
   };
-  out += row("availability",
-             paint.bold(as_percent(s.availability.value) + " %") +
-                 paint.within(s.availability, as_percent) + "   " +
-                 paint.bold(fmt::format("{:.2f} nines", s.nines.value)) +
-                 paint.within(s.nines, [](double n) { return fmt::format("{:.2f}", n); }));
-  out += shedding_text(s, per, paint);
+  out +=
+      row("availability", paint.bold(as_percent(s.availability.value) + " %") +
+                              paint.within(s.availability, as_percent) + "   " +
+                              paint.bold(nines_text(s.nines.value) + " nines") +
+                              (s.nines.low > kMostNines ? "" : paint.within(s.nines, [](double n) {
+                                return nines_text(n);
+                              })));
+  if (is_negligible(s.unavailability.value)) out += row("", paint.warm(kNegligibleWords));
+  out += failed_requests_text(s, per, paint);
   out += row("downtime", paint.with(s.downtime_per_year_s, duration, per));
   out += warnings_text(s.seldom, paint);
   if (std::ranges::count(s.seldom, SeldomSeen::Reason::undersampled, &SeldomSeen::reason) > 0) {
@@ -386,7 +395,7 @@ std::string service_text(const Report& report, const ServiceEstimates& s, const 
     out += row("availability",
                paint.bold(fmt::format("above {} %",
                                       percent(s.availability.low, 0.5 * s.unavailability.high))) +
-                   fmt::format("   more than {:.2f} nines", s.nines.low));
+                   fmt::format("   more than {:.2f} nines", std::min(kMostNines, s.nines.low)));
     out +=
         row("", paint.faint("no downtime was seen; the bound assumes that an outage would last"));
     out += row("", paint.faint(fmt::format("{}, the longest mean repair in the topology",
@@ -395,7 +404,7 @@ std::string service_text(const Report& report, const ServiceEstimates& s, const 
   } else {
     out += downtime_text(report, s, per, paint);
   }
-  if (s.none_seen) out += warnings_text(s.seldom, paint) + shedding_text(s, per, paint);
+  if (s.none_seen) out += warnings_text(s.seldom, paint) + failed_requests_text(s, per, paint);
   const bool years = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
   const auto odds = [&](const Estimate& p) {
     return never_down ? "100 %" : probability_text(p, paint);
@@ -411,6 +420,9 @@ std::string service_text(const Report& report, const ServiceEstimates& s, const 
       out += row("", fmt::format("at most {} at once", number(s.largest_loss_of_sessions)));
     }
   }
+  if (const ServiceDataLoss loss = data_loss_of(report.estimates, s);
+      loss.groups.size() > 1 || loss.lacks_write_rate())
+    out += row("data", data_loss_text(Wording(Language::english), report.estimates.per, loss));
   out += looks_text(report.topology, s, per, paint);
   const std::size_t width = std::max(
       {widest_name(s.by_cause), widest_name(s.by_set), widest_name(s.failed_by_cause), kLabel - 2});
@@ -445,10 +457,11 @@ std::string table_text(const Report& report, std::vector<const ServiceEstimates*
                                   percent(s.none_seen ? s.availability.low : s.availability.value,
                                           0.5 * (s.availability.high - s.availability.low)) +
                                   " %";
-    out += fmt::format("  {}  {} {}  {}\n", padded(s.name, widest), padded(available, 22),
-                       fmt::format("{}{:5.2f}", s.none_seen ? ">" : " ",
-                                   s.none_seen ? s.nines.low : s.nines.value),
-                       number(s.outages_per_year.value));
+    out +=
+        fmt::format("  {}  {} {}  {}\n", padded(s.name, widest), padded(available, 22),
+                    fmt::format("{}{:5.2f}", s.none_seen || s.nines.value > kMostNines ? ">" : " ",
+                                std::min(kMostNines, s.none_seen ? s.nines.low : s.nines.value)),
+                    number(s.outages_per_year.value));
   }
   return out + paint.more(worst.size(), shown, "; --json has them all");
 }
@@ -568,12 +581,22 @@ std::string objective_text(const Report& report, const ObjectiveEstimate& o, con
       : o.target == 0            ? std::string("no acknowledged write lost")
                                  : fmt::format("no loss above {} writes", number(o.target));
   const bool in_hours = o.name == "availability" && report.campaign.questions.hours;
+  const ObjectiveStatus status = status_of(o, report.gate);
   const std::string met = "met in " + probability_text(o.met, paint) + " of runs";
-  std::string told = o.met.value >= 0.5 ? paint.good(met) : paint.bad(met);
-  if (o.met_on_average) {
-    told = *o.met_on_average
-               ? paint.good("met on average") + ", " + told
-               : paint.bad("missed on average") + (o.met.value >= 0.5 ? ", though " : ", ") + told;
+  std::string told =
+      status == ObjectiveStatus::missed ? paint.bad("missed") + ": " + met : paint.good(met);
+  if (status == ObjectiveStatus::missed_by_requests) {
+    told = paint.bad("missed, counting failed requests") + " (see serves_at_least); by time " + met;
+  } else if (o.met_on_average) {
+    told = *o.met_on_average ? told + ", " + paint.good("met on average")
+           : status == ObjectiveStatus::missed
+               ? told + ", " + paint.bad("missed on average")
+               : paint.bad("missed on average") + ", though " + told;
+  } else if (is_recovery_objective(o.name)) {
+    told += ", violated in " +
+            (o.met.value < 1.0 ? number(100.0 * (1.0 - o.met.value))
+                               : "less than " + number(100.0 * (1.0 - o.met.low))) +
+            " %";
   }
   const std::string whose = o.of.empty() || o.name == "experiments" ? "" : o.of + ": ";
   return row("objective", whose + target + (in_hours ? " in service hours: " : ": ") + told);
@@ -585,7 +608,7 @@ std::string report_text(const Report& yearly, const Paint& paint, double seconds
   const Per& told = yearly.estimates.per;
   const Estimates estimates = of_years(yearly.estimates, told.years());
   const Report report{yearly.topology,   yearly.campaign, yearly.outcome, estimates,
-                      yearly.memoryless, yearly.exact,    yearly.doubt};
+                      yearly.memoryless, yearly.exact,    yearly.doubt,   yearly.gate};
   const std::string per = told.text();
   const RunsSummary& summary = report.outcome.summary;
   std::string out = head_text(report, paint, seconds);
@@ -616,6 +639,9 @@ std::string report_text(const Report& yearly, const Paint& paint, double seconds
     out += paint.faint(fmt::format("\n  and the failovers of {} more groups; --json has them all\n",
                                    groups.size() - kMostGroupsInFull));
   }
+  if (const std::string assumed = assumed_placement(Wording(Language::english), report.topology);
+      !assumed.empty())
+    out += "\n" + row("assumed", paint.warm(assumed));
   if (report.estimates.costs) out += costs_text(*report.estimates.costs, per, paint);
   if (report.doubt != nullptr) out += doubt_text(report, paint);
   if (report.exact != nullptr) out += exact_text(report, paint);

@@ -52,6 +52,11 @@ void add_solved(Json& properties, const auto& measures) {
   }
 }
 
+Json points_schema() { return list_of(object({{"component", kText}, {"why", kText}})); }
+Json pauses_schema() {
+  return list_of(object({{"component", kText}, {"length_s", kNumber}, {"until", kText}}));
+}
+
 Json definitions() {
   const Json estimate = reference("estimate");
   const auto shares = [&](const char* of, const Json& what, const char* share = "downtime_share") {
@@ -71,7 +76,12 @@ Json definitions() {
                   {"seldom_seen", warnings},
                   {"runs_with_copies", kWhole},
                   {"unlisted_share", estimate},
-                  {"no_downtime_seen", kTrue}};
+                  {"no_downtime_seen", kTrue},
+                  {"single_points", points_schema()},
+                  {"pauses", pauses_schema()},
+                  {"data_groups", kNames}};
+  for (const char* key : {"lost_writes_per_year", "losses_per_year", "data_losses_per_year"})
+    service[key] = described(estimate, *find_measure(key));
   Json group = {{"seldom_seen", warnings}};
   add_figures(service, group, columns_of(row_of(Estimate{})));
   return {{"estimate", object(columns_of(row_of(Estimate{})))},
@@ -79,7 +89,9 @@ Json definitions() {
                                 {"no_outage_probability", "time_to_first_outage_s"})},
           {"group", object_of(group_measures(), group, {"detection_s"})},
           {"objective", object({{"target", kNumber}, {"met_probability", estimate}},
-                               {{"met_on_average", kTruth}})}};
+                               {{"met_on_average", kTruth},
+                                {"met_probability_counting_requests", estimate},
+                                {"verdict", kText}})}};
 }
 
 Json costs_schema() {
@@ -184,12 +196,13 @@ std::string spof_schema() {
   const Json window =
       object({{"work", kText}, {"away", kNames}, {"stands", kTruth}, {"single_points", kNames}});
   const Json service =
-      object({{"single_points", list_of(object({{"component", kText}, {"why", kText}}))},
+      object({{"single_points", points_schema()},
               {"minimal_cuts", list_of(object({{"set", kNames}}, {{"probability", kNumber}}))},
               {"minimal_cuts_complete", kTruth},
               {"not_seen", kNames},
               {"no_probability_because", kNames}},
              {{"during_work", list_of(window)},
+              {"pauses", pauses_schema()},
               {"searched_order", kWhole},
               {"minimal_paths", list_of(kNames)},
               {"minimal_paths_complete", kTruth},

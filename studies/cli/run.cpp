@@ -68,7 +68,7 @@ Trim trim_of(const RunOptions& options) { return {options.untouched, options.exp
 /// The share of the runs that must meet each objective.
 std::optional<double> gate_of(const RunOptions& options) {
   if (options.check.empty()) return std::nullopt;
-  return options.check == kBareFlag ? 0.5 : fraction_option("--check", options.check);
+  return options.check == kBareFlag ? kDefaultGate : fraction_option("--check", options.check);
 }
 
 /// Some options ask for what no summary has.
@@ -325,6 +325,7 @@ int run(const RunOptions& options) {
   const Estimates& estimates = result.estimates;
   const std::optional<InputDoubt> doubt = doubt_of(options, loaded, campaign, outcome);
   Report report{*topology, campaign, outcome, estimates, options.memoryless};
+  report.gate = gate_of(options).value_or(kDefaultGate);
   if (exact) report.exact = &*exact;
   if (doubt) report.doubt = &*doubt;
   const bool reports = study && outcome.summary.runs > 0;
@@ -342,8 +343,8 @@ int run(const RunOptions& options) {
   if (!options.outcomes.empty()) write_outcomes(options.outcomes, system, outcome.summary);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run has ended within --time-limit");
-  const double gate = gate_of(options).value_or(0.0);
-  const auto is_missed = [&](const ObjectiveEstimate& o) { return fails_gate(o, gate); };
+  if (!gate_of(options)) return kDone;
+  const auto is_missed = [&](const auto& o) { return fails_check(status_of(o, report.gate)); };
   return std::ranges::any_of(estimates.objectives, is_missed) ? kAnswerIsNo : kDone;
 }
 

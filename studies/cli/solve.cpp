@@ -17,6 +17,7 @@
 #include "studies/cli/report.hpp"
 #include "studies/exact.hpp"
 #include "studies/measures.hpp"
+#include "studies/objectives.hpp"
 #include "studies/rows.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/language/quantity.hpp"
@@ -65,7 +66,13 @@ std::vector<Judged> verdicts_of(const Solved& solved) {
   for (const ExactService& s : solved.exact.services) {
     const std::optional<double> target = asked.of(s.name).availability;
     if (s.part_of || !target) continue;
-    const bool met = s.unavailability <= 1.0 - *target;
+    const auto& services = solved.topology.services;
+    const bool counts_requests = s.load && s.load->degraded > 0 &&
+                                 !std::ranges::find(services, s.name, &TopologyService::name)
+                                      ->settings.given("serves_at_least");
+    const bool met =
+        s.unavailability <= 1.0 - *target &&
+        !(counts_requests && do_requests_miss(*target, s.unavailability, s.load->unserved));
     all_meet = all_meet && met;
     if (asked.own.contains(s.name)) all.push_back({s.name, *target, met});
   }
@@ -269,10 +276,11 @@ std::string horizon_text(const ExactService::Horizon& h, double horizon_s) {
   std::string out =
       row(within, fmt::format("available {} % of the time", percent_of(h.unavailability)));
   out += row("", fmt::format("{} outages", number(h.outages)));
-  out += row("", h.some_outage < 1e-12 || h.no_outage < 1e-6
-                     ? fmt::format("none with probability {:.4g}, some with {:.4g}", h.no_outage,
-                                   h.some_outage)
-                     : fmt::format("none with {} %", percent_of(h.some_outage)));
+  out += row("",
+             h.some_outage < 1e-12 || h.no_outage < 1e-6
+                 ? fmt::format("none with probability {}, some with {}",
+                               without_exponent(h.no_outage, 4), without_exponent(h.some_outage, 4))
+                 : fmt::format("none with {} %", percent_of(h.some_outage)));
   if (h.objective_met) {
     out += row("", fmt::format("the availability objective is met with {} %",
                                percent_of(1.0 - *h.objective_met)));
@@ -320,11 +328,11 @@ std::string service_text(const Solved& solved, std::size_t number_of_service, co
   if (s.unavailability == 0.0) {
     out += row("availability", "never down: no failure takes the service down");
   } else {
-    out += row(
-        "availability",
-        paint.bold(percent_of(s.unavailability) + " %") + "   " +
-            paint.bold(fmt::format("{:.4f} nines", std::max(0.0, -std::log10(s.unavailability)))));
-    out += row("unavailability", fmt::format("{:.10g}", s.unavailability));
+    out += row("availability",
+               paint.bold(percent_of(s.unavailability) + " %") + "   " +
+                   paint.bold(nines_text(-std::log10(s.unavailability), 4) + " nines"));
+    out += row("unavailability", without_exponent(s.unavailability, 10));
+    if (is_negligible(s.unavailability)) out += row("", kNegligibleWords);
   }
   if (s.unavailability > 0 && solved.finer != nullptr) {
     const double other = solved.finer->services[number_of_service].unavailability;
@@ -332,8 +340,8 @@ std::string service_text(const Solved& solved, std::size_t number_of_service, co
     if (apart < 1e-9) {
       out += row("", "twice as many phases make no difference");
     } else {
-      out += row("", fmt::format("{:.10g} with twice as many phases, {:.2g} % apart;", other,
-                                 100.0 * apart));
+      out += row("", fmt::format("{} with twice as many phases, {} % apart;",
+                                 without_exponent(other, 10), without_exponent(100.0 * apart, 2)));
       out += row("", "an indication, not a bound: the exact value may be further away");
     }
   }

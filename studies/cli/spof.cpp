@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/interrupted.hpp"
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
 #include "studies/cli/interruption.hpp"
@@ -11,6 +12,7 @@
 #include "studies/cli/output.hpp"
 #include "studies/cli/progress.hpp"
 #include "studies/cli/report.hpp"
+#include "studies/cli/summary/findings.hpp"
 #include "studies/rows.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/structure/draw.hpp"
@@ -38,7 +40,8 @@ struct Findings {
   const Topology& topology;
   const SpofOptions& options;
   std::vector<Structure> services;
-  std::vector<std::string> not_reached;  ///< services, when it was stopped
+  std::vector<std::string> not_reached;                  ///< services, when it was stopped
+  std::map<std::string, SingleFailures> simulated = {};  ///< by service
 
   bool stopped() const {
     return !not_reached.empty() || (!services.empty() && services.back().stopped);
@@ -111,7 +114,10 @@ std::string to_json(const Findings& found) {
     json["not_reached"] = found.not_reached;
   }
   json["services"] = Json::object();
-  for (const Structure& s : found.services) json["services"][s.service] = service_json(s);
+  for (const Structure& s : found.services) {
+    json["services"][s.service] = service_json(s);
+    add_pauses(json["services"][s.service], found.simulated.at(s.service));
+  }
   return json.dump(2) + "\n";
 }
 
@@ -141,7 +147,9 @@ std::string share(double x) {
 
 std::string gained(double nines) {
   if (std::isinf(nines)) return "all";
-  return std::abs(nines) < 0.095 ? fmt::format("{:+.1g}", nines) : fmt::format("{:+.2f}", nines);
+  return std::abs(nines) < 0.001   ? "<0.001"
+         : std::abs(nines) < 0.095 ? fmt::format("{:+.1g}", nines)
+                                   : fmt::format("{:+.2f}", nines);
 }
 
 /// With nine digits: equals do not come in the order of rounding errors.
@@ -168,7 +176,8 @@ std::string cuts_text(const Findings& found, const Structure& s, const Paint& pa
       : s.cuts.complete                 ? "  these are all"
                                         : "  larger ones were not searched");
   for (const std::size_t i : first_of(order, kMostRows)) {
-    out += "  " + (probable ? fmt::format("{:>9.3g}  ", s.cut_probability[i]) : std::string("  ")) +
+    out += "  " +
+           (probable ? fmt::format("{:>13}  ", number(s.cut_probability[i])) : std::string("  ")) +
            set_text(s, s.cuts.sets[i]) + "\n";
   }
   out += paint.more(order.size(), kMostRows, "; --json has them all");
@@ -184,24 +193,24 @@ std::string importance_text(const Structure& s, const Paint& paint) {
   std::ranges::stable_sort(order, [&](std::uint32_t a, std::uint32_t b) {
     return rounded(s.importance[a].criticality) > rounded(s.importance[b].criticality);
   });
-  constexpr std::size_t kWidest = 26;  // all of it in 80 columns
+  constexpr std::size_t kWidest = 24;  // all of it in 80 columns
   std::size_t width = 10;
   const std::size_t shown = std::min(order.size(), kMostRows);
   for (std::size_t k = 0; k < shown; ++k) {
     width = std::clamp(columns(without_domain(name_of(s, order[k]))), width, kWidest);
   }
   std::string out = "\n  " + paint.bold(padded("importance", width)) +
-                    paint.bold("  criticality  Birnbaum    begins    nines gained if") + "\n  " +
+                    paint.bold("  criticality  Birnbaum      begins    nines gained if") + "\n  " +
                     padded("", width) +
-                    paint.bold("                        outages    doubled  repaired in half") +
+                    paint.bold("                          outages    doubled  repaired in half") +
                     "\n";
   for (std::size_t k = 0; k < shown; ++k) {
     const Importance& m = s.importance[order[k]];
     std::string name = without_domain(name_of(s, order[k]));
     if (columns(name) > width) name = shortened(name, width);
     out += fmt::format(
-        "  {}     {}  {:>8.2e}  {}  {:>9}  {:>9}\n", padded(name, width), share(m.criticality),
-        m.birnbaum, m.barlow_proschan ? share(*m.barlow_proschan) : "       -",
+        "  {}  {}  {:>13}  {}  {:>9}  {:>9}\n", padded(name, width), share(m.criticality),
+        number(m.birnbaum), m.barlow_proschan ? share(*m.barlow_proschan) : "       -",
         gained(m.nines_gained_if_doubled), gained(m.nines_gained_if_repaired_twice_as_fast));
   }
   return out + paint.more(order.size(), shown, "; --json has all, and more measures");
@@ -233,9 +242,9 @@ std::string service_text(const Findings& found, const Structure& s, const Paint&
   if (s.single_points.empty()) {
     const std::string none = "no single point of failure";
     out += "  " +
-           (s.stopped            ? paint.warm(none + " found before the search was stopped")
-            : s.not_seen.empty() ? paint.good(none)
-                                 : paint.warm(none + " in the parts that were looked at")) +
+           (s.stopped             ? paint.warm(none + " found before the search was stopped")
+            : !s.has_other_causes ? paint.good(none)
+                                  : paint.warm(none + " among its parts")) +
            "\n";
   } else {
     out += "  " + paint.bad(counted(s.single_points.size(), "single point") + " of failure") + "\n";
@@ -249,9 +258,17 @@ std::string service_text(const Findings& found, const Structure& s, const Paint&
                          paint.faint("without it " + p.why));
     }
   }
+  const Wording english(Language::english);
+  const std::vector<Pause>& pauses = found.simulated.at(s.service).pauses;
+  if (!pauses.empty()) out += "\n  " + paint.warm("pauses after the failure of one part") + "\n";
+  for (const std::string& line : pause_phrases(english, pauses, kMostRows))
+    out += "    " + line + "\n";
   out += work_text(s, paint);
   if (!s.not_seen.empty()) {
-    out += "\n  " + paint.warm("not looked at; these may take the service down, too") + "\n";
+    out += "\n  " +
+           paint.warm(s.has_other_causes ? "not looked at; these may take the service down, too"
+                                         : "not looked at for sets of two or more failures") +
+           "\n";
     for (const std::string& what : s.not_seen) out += "    " + what + "\n";
   }
   if (!s.no_probability.empty()) {
@@ -265,12 +282,14 @@ std::string service_text(const Findings& found, const Structure& s, const Paint&
     const double u = s.unavailability_low;
     out += "\n" + row(found.options.at.empty() ? "availability" : "at " + found.options.at,
                       paint.bold(percent(1.0 - u, 5e-4 * u) + " %") + "   " +
-                          paint.bold(fmt::format("{:.4f} nines", -std::log10(u))));
-    out += row("unavailability", fmt::format("{:.10g}", u));
+                          paint.bold(nines_text(-std::log10(u), 4) + " nines"));
+    out += row("unavailability", without_exponent(u, 10));
+    if (is_negligible(u)) out += row("", kNegligibleWords);
     if (s.outages_per_s) out += row("outages", number(*s.outages_per_s * kYear_s) + " a year");
   } else {
-    out += "\n" + row("unavailability", fmt::format("between {:.6g} and {:.6g}",
-                                                    s.unavailability_low, s.unavailability_high));
+    out += "\n" + row("unavailability",
+                      fmt::format("between {} and {}", without_exponent(s.unavailability_low, 6),
+                                  without_exponent(s.unavailability_high, 6)));
     out += row("", paint.faint("bounds: the exact value has too many states"));
   }
   out += cuts_text(found, s, paint);
@@ -298,9 +317,27 @@ std::string to_text(const Findings& found, const Paint& paint) {
   }
   if (found.services.size() == 1) out += "\n";
   for (const Structure& s : found.services) out += service_text(found, s, paint);
+  const std::string assumed = assumed_placement(Wording(Language::english), found.topology);
+  if (!assumed.empty()) out += "\n" + paint.warm(assumed) + "\n";
   out += "\n" +
-         paint.faint("connections only, without time: every possible takeover has happened") + "\n";
+         paint.faint(
+             "single failures are simulated; cut sets assume that every failover has happened") +
+         "\n";
   return out;
+}
+
+/// Returns nothing if it is interrupted.
+std::map<std::string, SingleFailures> single_failures_by_name(const Prepared& topology,
+                                                              StatusLine& status) {
+  std::map<std::string, SingleFailures> by_name;
+  status.show("failing each part", {});
+  try {
+    std::vector<SingleFailures> all = simulate_single_failures(topology, &interrupted());
+    for (std::size_t s = 0; s < all.size(); ++s)
+      by_name[topology.services[s].name] = std::move(all[s]);
+  } catch (const Interrupted&) {  // all services are then listed as not reached
+  }
+  return by_name;
 }
 
 int find(const SpofOptions& options) {
@@ -314,7 +351,7 @@ int find(const SpofOptions& options) {
   question.progress = status.teller();
   question.interrupted = &interrupted();
   question.wiring = std::make_shared<const Wiring>(*topology);
-  Findings found{*topology, options, {}, {}};
+  Findings found{*topology, options, {}, {}, single_failures_by_name(*topology, status)};
   std::vector<std::string> names;
   for (std::size_t s = 0; s < topology->services.size(); ++s) {
     names.push_back(topology->services[s].name);
@@ -323,7 +360,8 @@ int find(const SpofOptions& options) {
       found.not_reached.push_back(names.back());
       continue;
     }
-    found.services.push_back(structure_of(*topology, s, question));
+    found.services.push_back(
+        structure_of(*topology, s, question, found.simulated.at(names.back())));
     take_time_to_stop();  // there is something to write
   }
   status.clear();
@@ -337,7 +375,7 @@ int find(const SpofOptions& options) {
     for (const SinglePoint& point : s.single_points) {
       marked.push_back(s.elements[point.element].component);
     }
-    any = any || !marked.empty() || !s.not_seen.empty();
+    any = any || !marked.empty() || s.has_other_causes;
   }
   if (!options.svg.empty()) {
     check_output(options.svg, {options.file});
@@ -386,7 +424,7 @@ void add_spof(Command& program) {
                  "Time from new at which to give probabilities (the long run)");
   command.flag(
       "--check", options->check,
-      "Exit with 1 if there is a single point of failure, or if the search may have missed one");
+      "Exit with 1 if there is a single point of failure, or a single cause that was not examined");
   add_look(command, options->look, "the importance of components");
   command.flag("--dot", options->dot, "Print a drawing for Graphviz, with SPOFs marked")
       .excludes("--json")

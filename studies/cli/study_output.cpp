@@ -69,13 +69,14 @@ constexpr const char* kTooNarrow = " !";
 std::vector<std::string> cells_of(const Estimates& estimates, const ServiceEstimates& s,
                                   const Columns& columns) {
   const Estimate& down = s.downtime_per_year_s;
-  std::vector<std::string> cells{std::isinf(s.nines.low) ? "never down"
-                                 : s.none_seen ? "≥ " + fmt::format("{:.2f}", s.nines.low)
-                                               : fmt::format("{:.2f}", s.nines.value),
-                                 duration(down.value),
-                                 fmt::format("{} … {}{}", duration(down.low), duration(down.high),
-                                             is_too_narrow(s) ? kTooNarrow : ""),
-                                 number(s.outages_per_year.value)};
+  std::vector<std::string> cells{
+      std::isinf(s.nines.low) ? "never down"
+      : s.none_seen           ? "≥ " + fmt::format("{:.2f}", std::min(kMostNines, s.nines.low))
+                              : nines_text(s.nines.value),
+      duration(down.value),
+      fmt::format("{} … {}{}", duration(down.low), duration(down.high),
+                  is_too_narrow(s) ? kTooNarrow : ""),
+      number(s.outages_per_year.value)};
   if (columns.losses) cells.push_back(number(lost_writes_of(estimates).value_or(Estimate{}).value));
   if (!columns.currency.empty())
     cells.push_back(estimates.costs ? money(estimates.costs->all.value) : "");

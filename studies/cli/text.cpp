@@ -12,6 +12,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/language/units.hpp"
+#include "studies/estimates.hpp"
 
 namespace nines::cli {
 
@@ -35,8 +36,18 @@ std::string number(double value) {
   const double size = std::fabs(value);
   if (size == 0) return "0";
   if (size >= 99.95 && size < 1e15) return grouped(static_cast<std::uint64_t>(std::llround(size)));
-  if (size < 1e-4 || size >= 1e15) return fmt::format("{:.2e}", value);
-  const int decimals = std::max(0, 2 - static_cast<int>(std::floor(std::log10(size))));
+  return size >= 1e15 ? ">999,999,999,999,999" : without_exponent(value, 3);
+}
+
+std::string nines_text(double nines, int decimals) {
+  return nines > kMostNines ? ">9" : fmt::format("{:.{}f}", nines > 0 ? nines : 0.0, decimals);
+}
+
+std::string without_exponent(double value, int digits) {
+  const double size = std::fabs(value);
+  if (size == 0 || !std::isfinite(size)) return fmt::format("{}", size == 0 ? 0.0 : value);
+  if (size < 1e-9) return "<0.000000001";
+  const int decimals = std::max(0, digits - 1 - static_cast<int>(std::floor(std::log10(size))));
   std::string text = fmt::format("{:.{}f}", value, decimals);
   if (text.find('.') != std::string::npos) {
     while (text.back() == '0') text.pop_back();
@@ -76,7 +87,8 @@ std::string blamed_name(std::vector<std::string> names) {
 std::string duration(double seconds) {
   if (std::isinf(seconds)) return "∞";
   if (seconds == 0) return "0 s";
-  if (seconds < 1e-9) return fmt::format("{:.2e} s", seconds);
+  if (seconds < 1e-9) return "<0.001 µs";
+  if (seconds > 1e9 * kYear_s) return ">1,000,000,000 y";
   if (seconds < 999.5e-6) return number(seconds * 1e6) + " µs";
   if (seconds < 0.9995) return number(seconds * 1e3) + " ms";
   if (seconds < 59.5) return fmt::format("{:.{}f} s", seconds, seconds < 9.95 ? 1 : 0);

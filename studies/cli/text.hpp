@@ -12,10 +12,11 @@
 
 namespace nines::cli {
 
-/// "1.2 … 3.4", each side by `format`.
+/// "1.2 … 3.4", each side by `format`. An upper limit of a million times the estimate says nothing.
 template <class Format>
 std::string interval(const Estimate& e, Format format) {
-  return fmt::format("{} … {}", format(e.low), std::isinf(e.high) ? "no bound" : format(e.high));
+  const bool is_unbounded = std::isinf(e.high) || (e.value > 0 && e.high > 1e6 * e.value);
+  return fmt::format("{} … {}", format(e.low), is_unbounded ? "no bound" : format(e.high));
 }
 
 /// Paints text if colour is wanted.
@@ -74,8 +75,14 @@ std::string grouped(std::uint64_t number);
 std::string money(double value);
 /// "1 design", "2,000 designs".
 std::string counted(std::uint64_t number, const std::string& noun);
-/// To three significant digits, never with an exponent for ordinary sizes.
+/// To three significant digits, never with an exponent.
 std::string number(double value);
+/// To so many significant digits, never with an exponent: "<0.000000001" below that.
+std::string without_exponent(double value, int digits);
+/// "3.52", or ">9" beyond nine nines.
+std::string nines_text(double nines, int decimals = 2);
+inline constexpr const char* kNegligibleWords =
+    "the modelled causes are negligible; causes that are not modelled will dominate";
 /// A share in per cent with as many decimals as the interval deserves, without the sign.
 std::string percent(double share, double half_width);
 /// How many columns a terminal uses for the text.

@@ -153,15 +153,16 @@ Seen seen_after_failures(const LessonStep& step, std::uint32_t run) {
   return seen_in_playback(playback);
 }
 
-Seen single_points_of(const Topology& topology, const std::atomic<bool>& stopped,
+Seen single_points_of(const Prepared& topology, const std::atomic<bool>& stopped,
                       std::size_t services) {
   StructureQuestion question;
   question.order = 1;
   question.probabilities = false;
   question.interrupted = &stopped;
+  const std::vector<SingleFailures> simulated = simulate_single_failures(topology, &stopped);
   std::vector<Structure> structures;
   for (std::size_t s = 0; s < std::min(services, topology.services.size()); ++s)
-    structures.push_back(structure_of(topology, s, question));
+    structures.push_back(structure_of(topology, s, question, simulated[s]));
   return seen_in(topology, structures);
 }
 

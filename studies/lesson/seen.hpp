@@ -35,7 +35,7 @@ bool fail_in_turn(const LessonStep& step, Playback& playback);
 Seen seen_after_failures(const LessonStep& step, std::uint32_t run);
 
 /// Of so many services, from the first on.
-Seen single_points_of(const Topology& topology, const std::atomic<bool>& stopped,
+Seen single_points_of(const Prepared& topology, const std::atomic<bool>& stopped,
                       std::size_t services = SIZE_MAX);
 /// Of the service that is down longest: exact where the Markov chain can be solved, else simulated.
 /// `names` has the largest cause of the downtime, and all causes that are as large.

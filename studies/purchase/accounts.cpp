@@ -78,9 +78,9 @@ Fitness fitness_of(const Purchase& purchase, const Candidate& design) {
     double limit = o.at_least ? -o.limit : o.limit;
     if (o.mean) {
       e = o.at_least ? map_falling(*o.mean, std::negate<>()) : *o.mean;
-    } else if (o.years_met) {
-      e = map_falling(*o.years_met, std::negate<>());
-      limit = -kMostYearsMeet;
+    } else if (const std::optional<Estimate> met = o.share_met()) {
+      e = map_falling(*met, std::negate<>());
+      limit = -o.required_share;
     }
     if ((o.mean || o.years_met) && e.low > limit) return Fitness::misses;
     all_meet = all_meet && e.high <= limit;

@@ -31,8 +31,8 @@ double size_of_miss(const PlannedDesign& design) {
       const double by = o.at_least ? o.limit - o.mean->value : o.mean->value - o.limit;
       const double room = o.at_least && o.limit < 1.0 ? 1.0 - o.limit : o.limit;
       worst = std::max(worst, by / std::max(room, 1e-300));
-    } else if (o.years_met) {
-      worst = std::max(worst, 1.0 - 2.0 * o.years_met->value);
+    } else if (const std::optional<Estimate> met = o.share_met()) {
+      worst = std::max(worst, 1.0 - met->value / o.required_share);
     }
   }
   return worst;
@@ -159,6 +159,10 @@ Purchase purchase_of_run(std::shared_ptr<const CompiledDesign> design, Estimates
     const bool is_bound =
         o.name == "availability" &&
         std::ranges::count(purchase.asked.bounds, "unavailability", &Bound::measure) > 0;
+    if (status_of(o) == ObjectiveStatus::missed_by_requests) {
+      only.planned.verdict = Verdict::misses;
+      only.planned.missed = "request_availability";
+    }
     if (is_bound) continue;
     JudgedObjective judged{o.name, o.target, false, std::nullopt, std::nullopt};
     if (!o.met_on_average) judged.years_met = o.met;

@@ -226,7 +226,8 @@ class PyTopology {
     const Structure structure = interruptible([&](const std::atomic<bool>&) {
       StructureQuestion question;
       question.order = order;
-      return structure_of(topology(), number, question);
+      return structure_of(topology(), number, question,
+                          simulate_single_failures(topology())[number]);
     });
     py::list all;
     for (std::size_t i = 0; i < structure.cuts.sets.size(); ++i) {

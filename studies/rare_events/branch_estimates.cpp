@@ -37,6 +37,8 @@ class BranchEstimator {
     to.by_cause = from.by_cause;
     to.by_origin = from.by_origin;
     to.by_set = from.by_set;
+    to.minor.by_cause = from.minor.by_cause;
+    to.minor.by_set = from.minor.by_set;
     if (!is_from_older_method(branches_)) to.by_work = from.by_work;
     for (FigureEstimate& figure : to.figures) {
       if (figure.measure == &kAvailabilityInServiceHours) figure = from.figures.back();
@@ -58,6 +60,7 @@ class BranchEstimator {
                         plain.services[s].offered * kYear_s / plain.observed_s, to);
     if (is_from_older_method(branches_)) return;
     to.failed_by_cause = from.failed_by_cause;
+    to.minor.failed_by_cause = from.minor.failed_by_cause;
     if (seen.degraded.x > 0) to.degraded_per_year_s = per_year(seen.degraded);
   }
 
@@ -141,6 +144,10 @@ bool do_branches_judge(const System& system, const Campaign& campaign,
   const auto services =
       std::ranges::count_if(system.services, [](const auto& s) { return !s.part_of; });
   if ((!objective.of.empty() && services > 1) || objective.name == "requests") return false;
+  // They judge the lost writes of each group alone.
+  const auto with_data =
+      std::ranges::count_if(system.groups, [](const auto& g) { return g.copies.has_value(); });
+  if (objective.name == "rpo_writes" && objective.target > 0 && with_data > 1) return false;
   // Branches end at the horizon, where plain runs follow an outage until the RTO has passed.
   if (objective.name == "rto_s" && objective.target > 0.01 * campaign.horizon_s) return false;
   // In a steady state they go on, and the downtime beyond the horizon is not that of their run.

@@ -287,7 +287,8 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
                                                 const std::atomic<bool>& cancelled) {
   if (!can_sample_rare_events(system, campaign)) return nullptr;
   const SourceList sources(system);
-  if (sources.all().empty()) return nullptr;
+  // If everything happens on a schedule, there is no rare event to force.
+  if (sources.scheduled().size() == sources.size()) return nullptr;
   BranchPlan plan{sources, FailureSets(system, sources)};
   if (topology != nullptr) add_cut_sets(*topology, system, plan.sets);
   plan.undiscovered = search_for_sets(system, sources, campaign.seed, cancelled, plan.sets);

@@ -325,7 +325,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const Outcome
   if (estimates.costs && is_changed) update_costs(system, estimates, *estimates.costs);
   for (ObjectiveEstimate& objective : estimates.objectives) {
     if (both) narrow_objective(system, campaign, outcome, objective);
-    objective.met_on_average = is_met_on_average(objective, campaign.questions, estimates.services);
+    judge_means(campaign.questions, estimates.services, objective);
   }
   return estimates;
 }

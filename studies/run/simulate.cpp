@@ -88,6 +88,8 @@ RunResult simulate(const Prepared& topology, const Campaign& campaign,
   };
   RunResult result = builder.result_of(run_campaign(system, campaign, after_block, &topology));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
+  if (!campaign.questions.until_first_outage)
+    add_single_failures(topology, result.estimates, campaign.interrupted);
   return result;
 }
 

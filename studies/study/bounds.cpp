@@ -1,5 +1,6 @@
 #include "studies/study/bounds.hpp"
 
+#include "studies/data_loss.hpp"
 #include "studies/measures.hpp"
 
 namespace nines {
@@ -42,6 +43,11 @@ std::vector<BoundEstimate> estimates_under(const Bound& bound, const Estimates& 
   const auto add = [&](const Bound& that, const Estimates& some) {
     for (const auto& estimate : estimates_of(some, bound.measure)) all.push_back({&that, estimate});
   };
+  for (const ServiceEstimates& service : estimates.services) {
+    const std::optional<Estimate> sum = sum_over_groups(estimates, service, bound.measure);
+    if (sum) all.push_back({&bound, sum});
+  }
+  if (!all.empty()) return all;
   if (bound.own.empty()) {
     add(bound, estimates);
     return all;

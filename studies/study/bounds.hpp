@@ -15,7 +15,7 @@ struct BoundEstimate {
   const Bound* bound = nullptr;
   std::optional<Estimate> estimate;
 };
-/// Of each service or group that has the measure.
+/// Of each service or group that has the measure. Counts of groups are summed for each service.
 std::vector<BoundEstimate> estimates_under(const Bound& bound, const Estimates& estimates);
 
 }  // namespace nines

@@ -50,7 +50,13 @@ void CompiledDesigns::judge_as_plan() {
       horizon_.consider(*topology);
       // Without the system that its checks may have compiled: a plan has no use for that.
       read_.emplace(d, std::make_shared<const Prepared>(static_cast<const Topology&>(*topology)));
-    } catch (const BadDesign&) {  // whoever asks for it is told
+    } catch (const BadDesign&) {  // if it is only too small, whoever asks for it is told
+      const auto mistake =
+          study().shift ? std::nullopt : mistake_in_design(study(), *study_.base, d);
+      if (!mistake) continue;
+      std::string text = render(*mistake, study_.source);
+      if (text.ends_with('\n')) text.pop_back();
+      throw std::invalid_argument(text);
     }
   }
   if (study().plan.horizon_s) horizon_.set(*study().plan.horizon_s);

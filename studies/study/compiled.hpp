@@ -55,7 +55,8 @@ class CompiledDesigns {
   /// How many runs a design may have: those of the study, unless a plan asks for more.
   std::uint64_t runs_at_most() const { return runs_at_most_; }
   /// From now on all is as a plan judges it: an overloaded service is down, objectives are judged
-  /// by the year, and runs are as long as `horizon_of` says. Reads all designs.
+  /// by the year, and runs are as long as `horizon_of` says. Reads all designs, and throws
+  /// std::invalid_argument if a level has a mistake.
   void judge_as_plan();
   /// Of the runs of all designs.
   const PlanHorizon& plan_horizon() const { return horizon_; }

@@ -217,9 +217,9 @@ double PlanLeader::add_design(std::size_t d, std::string& currency) {
     const CompiledCosts& costs = design.result->compiled().system->costs;
     if (costs.any() && currency.empty()) currency = costs.currency;
     if (costs.any() && costs.currency != currency) {
-      const std::string why =
-          fmt::format("its prices are in {}, those of others in {}", costs.currency, currency);
-      throw BadDesign(why, why);
+      throw std::invalid_argument(
+          fmt::format("design {} ({}) has prices in {}, others in {}; expected one currency", d + 1,
+                      designs_.study().label(d), costs.currency, currency));
     }
     checks = checks_of(*design.result);
   } catch (const BadDesign& bad) {
@@ -383,23 +383,21 @@ bool PlanLeader::turns_to_branches(Design& design) {
   return true;
 }
 
-/// Whether most years meet each objective of single outages and losses; a design of which most
-/// miss one is out.
-/// Each look has its part of the error.
+/// Returns whether enough lifetimes are free of violations of the RTO and the RPO. A design with
+/// too few is out. Each look has its part of the error.
 bool PlanLeader::judge_odds(Design& design) const {
-  const RunsSummary& summary = design.result->summary();
+  const CompiledDesign& compiled = design.result->compiled();
   const double confidence = 1.0 - 2.0 * beta_feasible_ / kMostLooks;
+  const double required = question_.lifetimes_without_violation;
   bool all_meet = true;
-  for (const YearlyObjective& objective :
-       yearly_objectives(design.result->compiled().campaign.questions)) {
-    // As if the years of a run were all alike, which is the least that they can tell.
-    const Estimate e = share(runs_that_missed(*design.result, objective.kind),
-                             static_cast<double>(summary.runs), confidence);
-    if (e.low > kMostYearsMeet) {
+  for (const YearlyObjective& objective : yearly_objectives(compiled.campaign.questions)) {
+    const Estimate met =
+        lifetimes_without_violation(compiled, design.result->summary(), objective.kind, confidence);
+    if (met.high < required) {
       design.misses(objective.name);
       return false;
     }
-    all_meet = all_meet && e.high <= kMostYearsMeet;
+    all_meet = all_meet && met.low >= required - question_.tolerance * (1.0 - required);
   }
   return all_meet;
 }
@@ -411,6 +409,20 @@ void PlanLeader::judge_feasibility(Design& design) {
   const bool screening = design.result->blocks() <= screening_blocks_;
   Intervals strict(*design.result, screening ? beta_screening_ : beta_feasible_);
   Intervals of_each_look(*design.result, kByIntervals * beta_feasible_ / kMostLooks);
+  const auto side_of = [&](std::size_t s, Compared measure, const Bound& own) {
+    const std::vector<double>& values = design.result->series().of(s, measure);
+    const Walk walk = walk_of(values, values.size(), own.limit);
+    const double edge =
+        screening ? 0.0 : region(walk, own.tolerance, (1.0 - kByIntervals) * beta_feasible_);
+    Side side = walk.sum <= -edge ? Side::below : walk.sum >= edge ? Side::above : Side::open;
+    const bool counts = !screening && runs_that_tell(*design.result, s, measure) >= kFewestRuns;
+    if (side != Side::open && !counts && strict.side(s, measure, own.limit) != side) {
+      side = Side::open;
+    }
+    // What is far from the bound need not wait for a walk of rare and large steps.
+    if (side == Side::open && !screening) side = of_each_look.side(s, measure, own.limit);
+    return side;
+  };
   bool all_meet = judge_odds(design);
   if (design.verdict == Verdict::misses) return;
   for (const Bound& bound : question_.bounds) {
@@ -424,20 +436,14 @@ void PlanLeader::judge_feasibility(Design& design) {
     for (std::size_t s = 0; s < compiled.system->services.size(); ++s) {
       const CompiledService& service = compiled.system->services[s];
       if (service.part_of || !has(*compiled.system, service, *measure)) continue;
-      const std::vector<double>& values = design.result->series().of(s, *measure);
       const Bound& own = bound.of(service.name);
-      const Walk walk = walk_of(values, values.size(), own.limit);
-      const double edge =
-          screening ? 0.0 : region(walk, own.tolerance, (1.0 - kByIntervals) * beta_feasible_);
-      Side side = walk.sum <= -edge ? Side::below : walk.sum >= edge ? Side::above : Side::open;
-      const bool counts = !screening && runs_that_tell(*design.result, s, *measure) >= kFewestRuns;
-      if (side != Side::open && !counts && strict.side(s, *measure, own.limit) != side) {
-        side = Side::open;
-      }
-      // What is far from the bound need not wait for a walk of rare and large steps.
-      if (side == Side::open && !screening) side = of_each_look.side(s, *measure, own.limit);
+      const Side side = side_of(s, *measure, own);
       if (side == Side::above) return design.misses(bound.measure);
-      all_meet = all_meet && side == Side::below;
+      const std::optional<Bound> of_requests = bound_on_failed_requests(*design.result, s, own);
+      const Side by_requests =
+          of_requests ? side_of(s, Compared::failed_requests_per_year, *of_requests) : Side::below;
+      if (by_requests == Side::above) return design.misses(kMissedByRequests);
+      all_meet = all_meet && side == Side::below && by_requests == Side::below;
     }
   }
   if (all_meet) design.verdict = Verdict::meets;
@@ -586,10 +592,11 @@ std::optional<std::size_t> PlanLeader::best_guess() const {
   for (const auto& design : states_) {
     if (!design->in_question() || design->result->blocks() == 0) continue;
     const CompiledDesign& compiled = design->result->compiled();
-    const auto runs = static_cast<double>(design->result->summary().runs);
     bool seems = true;
     for (const YearlyObjective& objective : yearly_objectives(compiled.campaign.questions)) {
-      seems = seems && runs_that_missed(*design->result, objective.kind) <= kMostYearsMeet * runs;
+      seems = seems && lifetimes_without_violation(compiled, design->result->summary(),
+                                                   objective.kind, question_.confidence)
+                               .value >= question_.lifetimes_without_violation;
     }
     for (const Bound& bound : question_.bounds) {
       const std::optional<Compared> measure = by_block(bound.measure);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/objectives.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "studies/study/leader.hpp"
 #include "studies/study/results.hpp"
@@ -27,6 +28,11 @@ struct JudgedObjective {
   bool at_least = false;              ///< the limit is the least, not the most
   std::optional<Estimate> mean;       ///< of the service that is worst; none: only years are judged
   std::optional<Estimate> years_met;  ///< share of the years that meet it, where that is known
+  /// Of an RTO or RPO in a plan: the probability that a lifetime of the purchase has no violation.
+  std::optional<Estimate> lifetimes_met = {};
+  double required_share = kDefaultGate;  ///< the least `share_met` that meets the objective
+
+  std::optional<Estimate> share_met() const { return lifetimes_met ? lifetimes_met : years_met; }
 };
 
 /// Why the load is too large for a design.
@@ -82,10 +88,11 @@ struct PlanResult {
 /// (of costs, twenty blocks that chance made different); until then the intervals must, which allow
 /// for what was not seen. Errors are shared out evenly (Bonferroni).
 ///
-/// Objectives of single outages and losses (`rto`, `rpo`) are met if most years meet them, by the
-/// interval of that share. A service that is overloaded is down, unless its `serves_at_least` says
-/// what is enough. Of designs that cost the same the one that is down less is taken. A design that
-/// does not work is out, with its reason.
+/// Objectives of single outages and losses (`rto`, `rpo`) are met if enough lifetimes of the
+/// purchase have no violation, by the interval of that share. Failed requests count against
+/// availability. A service that is overloaded is down, unless its `serves_at_least` says what is
+/// enough. Of designs that cost the same the one that is down less is taken. A design that does not
+/// work is out, with its reason.
 class PlanLeader final : public Leader {
  public:
   struct Progress {

@@ -1,6 +1,7 @@
 #include "studies/study/plan_design.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace nines {
 
@@ -34,6 +35,36 @@ std::vector<YearlyObjective> yearly_objectives(const Questions& questions) {
   }
   if (questions.rpo_s) all.push_back({"rpo_s", Objective::rpo_s, *questions.rpo_s});
   return all;
+}
+
+Estimate lifetimes_without_violation(const CompiledDesign& design, const RunsSummary& summary,
+                                     Objective objective, double confidence) {
+  const std::uint64_t violated = objective == Objective::rto          ? summary.missed_rto
+                                 : objective == Objective::rpo_writes ? summary.missed_rpo_writes
+                                                                      : summary.missed_rpo_s;
+  const Topology& topology = *design.topology;
+  // A run of one experiment is no span of time.
+  const bool is_experiment = std::ranges::any_of(topology.experiments, &TopologyWork::is_asked);
+  const double runs_per_lifetime =
+      is_experiment ? 1.0 : topology.costs.lifetime_s / design.campaign.horizon_s;
+  return map_rising(share(static_cast<double>(summary.runs - violated),
+                          static_cast<double>(summary.runs), confidence),
+                    [&](double p) { return std::pow(p, runs_per_lifetime); });
+}
+
+std::optional<Bound> bound_on_failed_requests(const DesignResult& design, std::size_t service,
+                                              const Bound& bound) {
+  const Outcome& outcome = design.outcome();
+  const ServiceSummary& seen = outcome.summary.services[service];
+  const bool fails_while_up =
+      seen.degraded.x > 0 ||
+      (design.series().has_branches() && outcome.branches->services[service].degraded.x > 0);
+  if (bound.measure != "unavailability" || !fails_while_up ||
+      !design.compiled().system->services[service].counts_failed_requests)
+    return std::nullopt;
+  const double offered_per_year = seen.offered * kYear_s / outcome.summary.observed_s;
+  return Bound{kMissedByRequests, bound.limit * offered_per_year,
+               bound.tolerance * offered_per_year};
 }
 
 double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective) {

@@ -47,21 +47,29 @@ std::optional<Compared> by_block(const std::string& name);
 /// Whether a service of a design has a measure at all.
 bool has(const System& system, const CompiledService& service, Compared measure);
 
-/// An objective of single outages or losses: most years must meet it.
+/// An objective of single outages or losses.
 struct YearlyObjective {
   const char* name = "";  ///< "rto_s"
   Objective kind{};
   double limit = 0.0;
 };
 std::vector<YearlyObjective> yearly_objectives(const Questions& questions);
-inline constexpr double kMostYearsMeet = 0.5;
+
+/// Returns the probability that a lifetime of the purchase has no violation of an RTO or RPO. Runs
+/// of another length are scaled to the lifetime as if their violations were independent.
+Estimate lifetimes_without_violation(const CompiledDesign& design, const RunsSummary& summary,
+                                     Objective objective, double confidence);
+
+/// Returns the bound on the failed requests of a service that follows from its bound on
+/// unavailability. None: failed requests do not count, or none has failed while the service was up.
+std::optional<Bound> bound_on_failed_requests(const DesignResult& design, std::size_t service,
+                                              const Bound& bound);
+/// The name under which a design misses that bound.
+inline constexpr const char* kMissedByRequests = "request_availability";
 
 /// In how many of the runs of a design an objective was missed. A run of several years counts with
 /// its share of them.
 double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective);
-inline double runs_that_missed(const DesignResult& design, Objective objective) {
-  return runs_that_missed(design.compiled().campaign, design.summary(), objective);
-}
 
 /// What runs say of each objective: the bounds in the order of the study, then rto and rpo.
 std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,

@@ -128,7 +128,14 @@ std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,
     if (is_of_availability(bound)) all.back().years_met = years_that_met(Objective::availability);
   }
   for (const YearlyObjective& yearly : yearly_objectives(design.campaign.questions)) {
-    all.push_back({yearly.name, yearly.limit, false, {}, years_that_met(yearly.kind)});
+    all.push_back(
+        {yearly.name,
+         yearly.limit,
+         false,
+         {},
+         years_that_met(yearly.kind),
+         lifetimes_without_violation(design, summary, yearly.kind, design.campaign.confidence),
+         question.lifetimes_without_violation});
   }
   return all;
 }

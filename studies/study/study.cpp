@@ -204,13 +204,6 @@ class StudyReader {
     }
   }
 
-  /// The changes of a value at all paths of a factor.
-  std::vector<Change> changes_of(const std::vector<DocumentPath>& paths, const Node& value) {
-    std::vector<Change> changes;
-    for (const DocumentPath& path : paths) changes.push_back({path.keys, value, {}});
-    return changes;
-  }
-
   std::vector<DocumentPath> paths_of(const std::vector<NamedAt>& names,
                                      NewName new_name = NewName::refused) {
     std::vector<DocumentPath> paths;
@@ -350,7 +343,7 @@ class StudyReader {
         continue;
       }
       factor.levels.push_back(
-          {text_of(value), changes_of(paths, value),
+          {text_of(value), changes_at(paths, value),
            value.kind == Node::Kind::scalar ? number_of(value.text) : std::nullopt});
     }
   }
@@ -465,7 +458,7 @@ class StudyReader {
         const std::vector<DocumentPath> paths =
             paths_of({{change.key.text, change.key.place}},
                      change.value.kind == Node::Kind::map ? NewName::allowed : NewName::refused);
-        append(level.changes, changes_of(paths, change.value));
+        append(level.changes, changes_at(paths, change.value));
       }
       factor.levels.push_back(std::move(level));
     }
@@ -552,6 +545,9 @@ class StudyReader {
     add_bounds_of(base, tolerance, plan.bounds);
     if (settings_.given("horizon")) plan.horizon_s = settings_.number("horizon");
     if (!study.trim.experiment.empty()) plan.horizon_s = study.campaign.horizon_s;
+    plan.tolerance = tolerance;
+    plan.lifetimes_without_violation =
+        p.number_or("lifetimes_without_violation", plan.lifetimes_without_violation);
     plan.confidence = p.number_or("confidence", plan.confidence);
     plan.runs_at_most = static_cast<std::uint64_t>(p.number_or("runs_at_most", 1e7));
     if (!p.has("cost_tolerance")) return;

@@ -37,8 +37,11 @@ struct Bound {
 
 /// What `nines plan` asks.
 struct PlanQuestion {
-  std::vector<Bound> bounds;        ///< each on every service that has the measure
-  double confidence = 0.95;         ///< of the whole answer
+  std::vector<Bound> bounds;  ///< each on every service that has the measure
+  double confidence = 0.95;   ///< of the whole answer
+  /// Least probability that a lifetime of the purchase has no violation of the RTO or the RPO.
+  double lifetimes_without_violation = 0.9;
+  double tolerance = 0.05;          ///< as a share of a bound
   double cost_tolerance = 0.0;      ///< designs whose yearly costs differ less are equally cheap
   std::string cost_tolerance_text;  ///< as it is written, with its currency
   std::uint64_t runs_at_most = 0;   ///< of a design
@@ -124,6 +127,11 @@ void add_latin_hypercube(Study& study, std::size_t designs);
 Loaded design_document(const Study& study, const Loaded& base, std::size_t design);
 /// The same before parts are taken away and an input is shifted: types and ranges are as written.
 Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design);
+
+/// Returns the error, at its place in the study, that makes a design invalid. None: the design is
+/// valid, or only has too little capacity, too little room or too few components.
+std::optional<Diagnostic> mistake_in_design(const Study& study, const Loaded& base,
+                                            std::size_t design);
 
 /// What is wrong with the designs, each named with the levels that make it; nothing: all are valid.
 /// Files that only designs name are then in the texts, too. `progress` is told how many have been

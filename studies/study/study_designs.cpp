@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
+#include "engine/base/lists.hpp"
 #include "engine/chance/random.hpp"
 #include "studies/study/study.hpp"
 #include "topologies/document/document.hpp"
@@ -64,6 +65,64 @@ Loaded without_unused(Loaded design) {
   return less.topology ? std::move(less) : std::move(design);
 }
 
+Loaded with_all_parts(const Loaded& base, std::vector<Change> changes) {
+  std::erase_if(changes, takes_part_away);
+  if (changes.empty()) {
+    Loaded as_written = base;
+    // Where that does not work, another design has taken its place: see load_study.
+    if (!base.diagnostics.empty()) as_written.topology.reset();
+    return as_written;
+  }
+  Node root = base.root;
+  // Whole parts before keys within them; names last, since paths say the old ones.
+  std::ranges::stable_sort(changes, [](const Change& a, const Change& b) {
+    return std::pair(!a.renamed.empty(), a.path.size()) <
+           std::pair(!b.renamed.empty(), b.path.size());
+  });
+  make_changes(changes, root);
+  return load_topology(base.source, std::move(root), base.files);
+}
+
+Loaded with_changes(const Study& study, const Loaded& base, const std::vector<Change>& changes) {
+  Loaded loaded = with_all_parts(base, changes);
+  const std::vector<std::string> gone = parts_taken_away(changes);
+  if (gone.empty() && !changes.empty()) loaded = without_unused(std::move(loaded));
+  if (study.shift) loaded = shifted(std::move(loaded), *study.shift);
+  return changed(std::move(loaded), {.set = {}, .without = gone}).loaded;
+}
+
+/// Whether a design is valid with other levels of its `count` factors: with the largest of all, or
+/// with any level of one.
+bool is_valid_at_another_count(const Study& study, const Loaded& base, std::size_t design) {
+  const auto is_valid = [&](const std::vector<const Level*>& levels) {
+    std::vector<Change> changes;
+    for (const Level* level : levels) append(changes, level->changes);
+    return with_changes(study, base, changes).topology != nullptr;
+  };
+  std::vector<const Level*> own;
+  std::vector<const Level*> largest;
+  std::vector<std::pair<std::size_t, const Factor*>> counts;  // with their positions in `own`
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const auto& number = study.designs[design].levels[f];
+    if (!number) continue;
+    const std::vector<Level>& levels = study.factors[f].levels;
+    const Level& level = levels[*number];
+    const bool is_count = !level.changes.empty() && !level.changes.front().renamed.empty();
+    if (is_count) counts.emplace_back(own.size(), &study.factors[f]);
+    own.push_back(&level);
+    largest.push_back(is_count ? &*std::ranges::max_element(levels, {}, &Level::number) : &level);
+  }
+  if (is_valid(largest)) return true;
+  for (const auto& [position, factor] : counts) {
+    std::vector<const Level*> other = own;
+    for (const Level& level : factor->levels) {
+      other[position] = &level;
+      if (is_valid(other)) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string Study::label(std::size_t design) const {
@@ -117,31 +176,48 @@ void add_latin_hypercube(Study& study, std::size_t designs) {
 }
 
 Loaded design_document(const Study& study, const Loaded& base, std::size_t design) {
-  Loaded loaded = design_with_all_parts(study, base, design);
-  const std::vector<Change> changes = changes_of_design(study, design);
-  const std::vector<std::string> gone = parts_taken_away(changes);
-  if (gone.empty() && !changes.empty()) loaded = without_unused(std::move(loaded));
-  if (study.shift) loaded = shifted(std::move(loaded), *study.shift);
-  return changed(std::move(loaded), {.set = {}, .without = gone}).loaded;
+  return with_changes(study, base, changes_of_design(study, design));
 }
 
 Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design) {
-  std::vector<Change> changes = changes_of_design(study, design);
-  std::erase_if(changes, takes_part_away);
-  if (changes.empty()) {
-    Loaded as_written = base;
-    // Where that does not work, another design has taken its place: see load_study.
-    if (!base.diagnostics.empty()) as_written.topology.reset();
-    return as_written;
+  return with_all_parts(base, changes_of_design(study, design));
+}
+
+std::optional<Diagnostic> mistake_in_design(const Study& study, const Loaded& base,
+                                            std::size_t design) {
+  const std::vector<Change> changes = changes_of_design(study, design);
+  const Loaded loaded = with_changes(study, base, changes);
+  if (loaded.topology || loaded.never_stands) return std::nullopt;
+  const auto error = std::ranges::find(loaded.diagnostics, false, &Diagnostic::too_small);
+  if (error == loaded.diagnostics.end()) return std::nullopt;
+  const auto has_error = [&](const std::vector<Change>& others) {
+    return std::ranges::count(with_changes(study, base, others).diagnostics, error->message,
+                              &Diagnostic::message) > 0;
+  };
+  // A list with one number for each member does not fit a count that varies: that is no shortage.
+  const bool is_of_a_list = error->message.find(" number") != std::string::npos;
+  if (!is_of_a_list && is_valid_at_another_count(study, base, design)) return std::nullopt;
+  Diagnostic mistake{study.factors.empty() ? Place{} : study.factors.front().place,
+                     fmt::format("design {} ({}) is no valid topology: {}", design + 1,
+                                 study.label(design), error->message),
+                     error->hint};
+  std::size_t next = 0;
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const auto& level = study.designs[design].levels[f];
+    const Factor& factor = study.factors[f];
+    for (std::size_t i = 0; level && i < factor.levels[*level].changes.size(); ++i, ++next) {
+      std::vector<Change> others = changes;
+      others.erase(others.begin() + static_cast<std::ptrdiff_t>(next));
+      if (has_error(others)) continue;
+      const Change& change = changes[next];
+      const bool is_in_factor =
+          change.renamed.empty() && !(change.path.size() == 2 && change.path[0] == "types");
+      mistake.place = is_in_factor ? change.value.place : factor.place;
+      if (error->message.find(change.value.text) != std::string::npos && !change.value.text.empty())
+        return mistake;
+    }
   }
-  Node root = base.root;
-  // Whole parts before keys within them; names last, since paths say the old ones.
-  std::ranges::stable_sort(changes, [](const Change& a, const Change& b) {
-    return std::pair(!a.renamed.empty(), a.path.size()) <
-           std::pair(!b.renamed.empty(), b.path.size());
-  });
-  make_changes(changes, root);
-  return load_topology(base.source, std::move(root), base.files);
+  return mistake;
 }
 
 std::string invalid_designs(LoadedStudy& all, const std::function<void(std::size_t)>& progress,

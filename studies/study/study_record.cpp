@@ -112,6 +112,10 @@ Record make_study_record() {
        share_key(
            "tolerance", "5 %", "twenty times finer than the bound",
            "Part of an objective within which a design may count as meeting it or as missing it."),
+       share_key(
+           "lifetimes_without_violation", "90 %", "one purchase in ten may see a violation",
+           "Least probability that the `rto` and the `rpo` are each never violated during the "
+           "`lifetime` of the purchase."),
        quantity("cost_tolerance", Dimension::money_rate,
                 "Difference in yearly cost below which two designs count as equally cheap. "
                 "Default: 1 % of the lowest fixed cost of all designs."),

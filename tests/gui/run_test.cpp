@@ -112,10 +112,14 @@ TEST_F(Running, FiguresAreThoseOfTheCommandLineDigitForDigit) {
       }
     }
     EXPECT_GE(compared, 21) << name;
-    // In large type, to two places.
-    const auto nines_now = json.at("services").begin()->at("nines").at("value");
-    EXPECT_EQ(w.results().poster().words().value(1),
-              QString::number(nines_now.get<double>(), 'f', 2));
+    // In large type, to two places: the nines of the requests, if it says so, or of the time.
+    const QStringList words = w.results().poster().words();
+    const auto& first = *json.at("services").begin();
+    const double large =
+        words.filter("of requests succeed").isEmpty()
+            ? first.at("nines").at("value").get<double>()
+            : -std::log10(1.0 - first.at("request_availability").at("value").get<double>());
+    EXPECT_EQ(words.value(1), large > 9.0 ? QString(">9") : QString::number(large, 'f', 2)) << name;
   }
 }
 

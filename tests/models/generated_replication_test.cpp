@@ -95,7 +95,7 @@ class CopiesTopology {
     const bool perfect = group.find("perfect") != std::string::npos;
     if (!perfect && chance(0.6)) group += ", takeover: 2min";
     if (promotes && chance(0.6)) {
-      group += fmt::format(", stale_promotion: {}", chance(0.5) ? "at_once" : "{after: 1h}");
+      group += fmt::format(", stale_promotion: {}", chance(0.6) ? "at_once" : "{after: 1h}");
     }
     if (chance(0.4)) {
       group += ", failback: automatic";

@@ -292,9 +292,9 @@ TEST(Structure, SaysWhatItDoesNotLookAt) {
   EXPECT_EQ(
       with("policy: active_active", ", workload: {reads: 250/s}, serves_at_least: 90 %").size(),
       1U);
-  EXPECT_EQ(with("policy: active_standby, quorum: true, detection: {heartbeat: {interval: 1s}}", "")
-                .size(),
-            1U);
+  EXPECT_TRUE(
+      with("policy: active_standby, quorum: true, detection: {heartbeat: {interval: 1s}}", "")
+          .empty());
   // By chance one failure is enough: no set of components says so.
   using Words = std::vector<std::string>;
   EXPECT_EQ(with("policy: active_standby, fails_on_demand: 2 %", ""),

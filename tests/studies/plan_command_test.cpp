@@ -161,7 +161,7 @@ TEST_F(PlanCommand, OfARunBeginsWithAPageToAccept) {
   ASSERT_EQ(test::nines(command + " --without feed-b").code, 0);
   const std::string html = test::content(folder / "a.html");
   EXPECT_TRUE(says(html, "<h1>Meets 99.8\u00a0%: down "));
-  EXPECT_TRUE(says(html, "Nothing stands in for feed-a."));
+  EXPECT_TRUE(says(html, "Nothing stands in for feed-a and web."));
   EXPECT_TRUE(says(html, "of 100 years are worse than that."));
   EXPECT_FALSE(says(html, "<svg"));
 }

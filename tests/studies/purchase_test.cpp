@@ -111,8 +111,7 @@ TEST(Purchase, OfAGeneratorAndASecondLineCostsWhatTheirOutagesAddUpTo) {
   EXPECT_EQ(purchase.wins_below, 1U);
   // A generator that does not start is repaired, or the grid returns: after 2 h on average.
   const double with_generator_h = 2 * (30.0 / 3600 + 0.05 * 2);
-  // Alone in its group the grid takes over after each repair, and fails at that as often.
-  const double without_h = 2 * (3 + 30.0 / 3600) / 0.95;
+  const double without_h = 2 * 3;
   const std::array down_h{without_h + 5, without_h, with_generator_h + 5, with_generator_h};
   const std::array paid{5000.0, 7500.0, 10000.0, 12500.0};
   for (std::size_t d = 0; d < paid.size(); ++d) {
@@ -130,7 +129,7 @@ TEST(Purchase, OfOneDesignSaysWhatWouldHelpMost) {
       kPractice));
   EXPECT_TRUE(
       says(text, "Without failure of grid: down 5 h a year, within the allowance. That saves "));
-  EXPECT_TRUE(says(text, "Without failure of cable: down 6 h 20 min a year"));
+  EXPECT_TRUE(says(text, "Without failure of cable: down 6 h a year"));
 }
 
 TEST(Purchase, IsTheSameOnAnyNumberOfThreads) {

@@ -24,6 +24,7 @@
 #include "topologies/compiling/on_call.hpp"
 #include "topologies/compiling/people.hpp"
 #include "topologies/compiling/repeats.hpp"
+#include "topologies/compiling/service_parts.hpp"
 #include "topologies/compiling/shards.hpp"
 #include "topologies/compiling/work.hpp"
 #include "topologies/compiling/writes.hpp"
@@ -79,6 +80,7 @@ class Compiler {
       roles.insert(roles.end(), group.pauses.begin(), group.pauses.end());
     }
     for (CompiledService& service : system_.services) service.roles = roles;
+    describe_services(topology_, system_);
     for (const CompiledGroup& group : system_.groups) {
       for (const auto& [signal, what] : group.waits) model_.observe(signal);
       for (const auto& watched : group.failovers.watched) model_.observe(watched.unnoticed);
@@ -211,6 +213,16 @@ class Compiler {
     }
   }
 
+  std::vector<CompiledClause> calls_of(const std::vector<Clause>& clauses) {
+    std::vector<CompiledClause> calls;
+    for (const Clause& clause : clauses) {
+      if (is_power(clause)) continue;
+      calls.emplace_back();
+      for (const Ref ref : clause) calls.back().push_back(compiled(ref));
+    }
+    return calls;
+  }
+
   bool is_power(const Clause& clause) const {
     return std::ranges::all_of(clause, [&](Ref ref) {
       return !ref.group && topology_.components[ref.index].is(Part::domain);
@@ -264,6 +276,7 @@ class Compiler {
     sort_clauses(others, of, component.name, component.needs, usable, component.depends,
                  component.depends_on_groups);
     component.usable = model_.all_of(component.name + "/usable", usable);
+    if (!of.forwards) component.calls = calls_of(of.needs);
   }
 
   void finish_group(std::size_t g) {
@@ -284,6 +297,7 @@ class Compiler {
       }
     }
     const std::vector<SignalId> conditions = share_needs(of, group);
+    group.calls = calls_of(of.needs);
     if (of.backed_up_by) group.backups = signal_of(*of.backed_up_by);
     find_streams(of, group);
     of.policy->prepare(group, of.settings, model_);
@@ -298,6 +312,7 @@ class Compiler {
     group.conditions.insert(group.conditions.end(), conditions.begin(), conditions.end());
     if (!group.for_reads) return;
     group.for_reads->needs = group.needs;
+    group.for_reads->calls = group.calls;
     std::vector<SignalId>& of_reads = group.for_reads->conditions;  // some are there already
     of_reads.insert(of_reads.begin(), conditions.begin(), conditions.end());
     group.for_reads->depends = group.depends;
@@ -508,6 +523,7 @@ class Compiler {
       const std::vector<std::vector<std::size_t>> paths_of_class = add_paths(service, spec);
       sort_clauses(service.needs, topology_.components[service.from], "service/" + service.name,
                    spec.needs, spec.conditions, spec.depends, spec.depends_on_groups);
+      spec.calls = calls_of(service.needs);
       add_loads(service, spec, model_);
       const std::size_t whole = specs.size();
       specs.push_back(spec);

@@ -78,6 +78,7 @@ void join(CompiledGroup& together, const Topology& topology, std::size_t first, 
   }
   together.conditions = of.conditions;
   together.needs = of.needs;
+  together.calls = of.calls;
   together.depends = of.depends;
   together.depends_on_groups = of.depends_on_groups;
   for (std::size_t s = first; s < first + shard.of; ++s) {  // for what they wait

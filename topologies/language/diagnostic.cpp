@@ -60,6 +60,12 @@ void Diagnostics::no_effect(const Settings& settings, const char* key, const std
   add(settings.at(key).key_place, fmt::format("'{}' has no effect: {}", key, why), std::move(hint));
 }
 
+void Diagnostics::too_small(Place place, std::string message, std::string hint) {
+  const std::size_t before = list_.size();
+  add(place, std::move(message), std::move(hint));
+  if (list_.size() > before) list_.back().too_small = true;
+}
+
 void Diagnostics::unused(Place place, std::string message, std::string hint) {
   list_.push_back({place, std::move(message), std::move(hint), false, true});
 }

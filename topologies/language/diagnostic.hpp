@@ -16,6 +16,7 @@ struct Diagnostic {
   bool warning = false;     ///< it may be meant so
   bool unused = false;      ///< nothing uses the entry that has this place
   bool unfinished = false;  ///< a section of the document that nobody has begun
+  bool too_small = false;   ///< hosts have too little room
 };
 
 class Diagnostics {
@@ -27,6 +28,7 @@ class Diagnostics {
   void no_effect(const Settings& settings, const char* key, const std::string& why,
                  std::string hint = {});
   void unused(Place place, std::string message, std::string hint = {});
+  void too_small(Place place, std::string message, std::string hint);
   bool empty() const { return list_.empty(); }
   std::size_t size() const { return list_.size(); }
   /// In the order of the text, none twice.

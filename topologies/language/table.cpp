@@ -12,7 +12,7 @@ constexpr std::size_t kHeadBytes = 65536;  // enough to choose the separator by
 constexpr char kBlanks = ' ';              // any number of them
 constexpr char kWideBlanks = '\v';         // two or more: one is text
 
-bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\0'; }
+bool is_padding(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\0'; }
 bool is_of_blanks(char separator) { return separator == kBlanks || separator == kWideBlanks; }
 bool is_digit_of_cell(char c) { return c >= '0' && c <= '9'; }
 
@@ -151,24 +151,24 @@ void CellTable::read(char separator, std::size_t end) {
 
 bool CellTable::ends_cell(char separator, std::size_t at) const {
   return at >= text_.size() || text_[at] == '\n' || text_[at] == separator ||
-         (separator == kBlanks && is_blank(text_[at])) ||
-         (separator == kWideBlanks && is_blank(text_[at]) &&
-          (at + 1 == text_.size() || is_blank(text_[at + 1]) || text_[at + 1] == '\n'));
+         (separator == kBlanks && is_padding(text_[at])) ||
+         (separator == kWideBlanks && is_padding(text_[at]) &&
+          (at + 1 == text_.size() || is_padding(text_[at + 1]) || text_[at + 1] == '\n'));
 }
 
 std::size_t CellTable::read_cell(char separator, std::size_t at) {
-  while (at < text_.size() && text_[at] != separator && is_blank(text_[at])) ++at;
-  while (is_of_blanks(separator) && at < text_.size() && is_blank(text_[at])) ++at;
+  while (at < text_.size() && text_[at] != separator && is_padding(text_[at])) ++at;
+  while (is_of_blanks(separator) && at < text_.size() && is_padding(text_[at])) ++at;
   if (at < text_.size() && text_[at] == '"') {
     if (const auto behind = read_quoted(separator, at)) return *behind;
   }
   const std::size_t begin = at;
   while (!ends_cell(separator, at)) ++at;
   std::size_t end = at;
-  while (end > begin && is_blank(text_[end - 1])) --end;
+  while (end > begin && is_padding(text_[end - 1])) --end;
   cells_.push_back({static_cast<std::uint32_t>(begin),
                     static_cast<std::uint32_t>(end - begin) & 0x3FFFFFFFU, 0, 0});
-  while (is_of_blanks(separator) && at < text_.size() && is_blank(text_[at])) ++at;
+  while (is_of_blanks(separator) && at < text_.size() && is_padding(text_[at])) ++at;
   return at;
 }
 
@@ -191,7 +191,7 @@ std::optional<std::size_t> CellTable::read_quoted(char separator, std::size_t at
     }
   }
   std::size_t behind = end == std::string_view::npos ? text_.size() : end + 1;
-  while (behind < text_.size() && !ends_cell(separator, behind) && is_blank(text_[behind])) {
+  while (behind < text_.size() && !ends_cell(separator, behind) && is_padding(text_[behind])) {
     ++behind;
   }
   if (end == std::string_view::npos || !ends_cell(separator, behind)) {
@@ -225,8 +225,9 @@ TableCell CellTable::cell(std::size_t row, std::size_t column) const {
   std::string_view text = cell.doubled != 0 ? std::string_view(plain_.find(cell.begin)->second)
                                             : text_.substr(cell.begin, cell.length);
   if (cell.quoted != 0) {
-    while (!text.empty() && (is_blank(text.front()) || text.front() == '\n')) text.remove_prefix(1);
-    while (!text.empty() && (is_blank(text.back()) || text.back() == '\n')) text.remove_suffix(1);
+    while (!text.empty() && (is_padding(text.front()) || text.front() == '\n'))
+      text.remove_prefix(1);
+    while (!text.empty() && (is_padding(text.back()) || text.back() == '\n')) text.remove_suffix(1);
   }
   if (text.size() > 1 && text.front() == '\'' && text.back() == '\'') {
     text = text.substr(1, text.size() - 2);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "topologies/document/names.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/loading/without.hpp"
@@ -28,8 +29,7 @@ class Changer {
     }
     const bool writes_out = !of_single_parts.empty() || !what_if.without.empty();
     if (writes_out && of_single_parts.size() < what_if.set.size()) load();
-    const Topology* const whole =
-        loaded().never_stands ? &*loaded().draft : loaded().topology.get();
+    const Topology* const whole = before_removal(what_if);
     if (writes_out && whole == nullptr && problems_.empty()) return std::move(now_);
     if (writes_out && whole != nullptr) {
       const Node as_written = std::exchange(loaded().root, written_out(*whole));
@@ -88,9 +88,45 @@ class Changer {
   }
 
   void set(const std::vector<DocumentPath>& paths, const Node& value) {
-    std::vector<Change> changes;
-    for (const DocumentPath& path : paths) changes.push_back({path.keys, value, {}, false, true});
+    std::vector<Change> changes = changes_at(paths, value);
+    for (Change& change : changes) change.has_place = true;
     make_changes(changes, loaded().root);
+  }
+
+  /// Whether a pattern sets a key whose meaning depends on the position in a range, and matches
+  /// each range wholly or not at all. Set for single components, all would be the first.
+  bool is_for_whole_ranges(const std::string& text, const std::vector<DocumentPath>& paths) {
+    const KeyPath& keys = paths.front().keys;
+    if (keys.size() < 3 || keys[0] != "components") return false;
+    const bool by_position = keys[2] == "domain" ||
+                             (keys.size() == 3 && (keys[2] == "runs_on" || keys[2] == "cost")) ||
+                             keys.back() == "hosts" || keys.back() == "owned";
+    const std::string rest =
+        text.starts_with("components.") ? text.substr(text.find('.') + 1) : text;
+    const std::string pattern = rest.substr(0, rest.find('.'));
+    return by_position &&
+           std::ranges::all_of(
+               loaded().root.find("components")->entries, [&](const MapEntry& entry) {
+                 std::string problem;
+                 return std::ranges::all_of(
+                     expanded(entry.key.text, problem), [&](const std::string& name) {
+                       return matches(pattern, name) == matches(pattern, entry.key.text);
+                     });
+               });
+  }
+
+  /// The topology before parts are taken away. It may have errors that their removal resolves.
+  const Topology* before_removal(const WhatIf& what_if) {
+    const auto may_go_away = [](const Diagnostic& one) {
+      return one.unused || one.too_small ||
+             one.message.find(" has no effect") != std::string::npos ||
+             one.message.find(" numbers; group '") != std::string::npos;
+    };
+    if (!loaded().draft) return loaded().topology.get();
+    const bool may_work =
+        loaded().never_stands ||
+        (!what_if.without.empty() && std::ranges::all_of(loaded().diagnostics, may_go_away));
+    return may_work ? &*loaded().draft : nullptr;
   }
 
   /// False: it may mean single components of a range, or keys that they have by their type.
@@ -98,7 +134,7 @@ class Changer {
     const std::string& text = assignment.path.name;
     const std::vector<DocumentPath> paths = find(loaded().root, assignment).paths;
     const bool may_mean_more = text.find('*') != std::string::npos && !text.starts_with("types.");
-    if (paths.empty() || may_mean_more) return false;
+    if (paths.empty() || (may_mean_more && !is_for_whole_ranges(text, paths))) return false;
     set(paths, assignment.value);
     return true;
   }

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "topologies/document/topology.hpp"
+#include "topologies/reading/shard_placement.hpp"
 
 namespace nines {
 
@@ -164,6 +165,7 @@ class Loader {
   std::map<std::string, std::size_t> component_of_;
   std::map<std::size_t, std::vector<std::size_t>> members_of_;  ///< by domain
   std::map<std::string, std::size_t> group_of_;
+  ShardPlacement placement_;  ///< of the group whose shards are being placed
   /// Where a name was not found, with the message: all components of a range have the same.
   std::set<std::pair<std::uint32_t, std::string>> unknown_;
 };

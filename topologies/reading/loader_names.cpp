@@ -453,23 +453,20 @@ void Loader::find_racks(MixedKeys& keys) const {
       within.back().insert(within.back().begin(), in->front());
     }
   }
-  keys.rack.assign(keys.members.size(), 0);
+  std::vector<std::size_t> rack(keys.members.size());
   for (std::size_t depth = 0;; ++depth) {
     std::map<std::size_t, std::size_t> racks;
     for (std::size_t m = 0; m < within.size(); ++m) {
       if (within[m].size() <= depth) return;
-      keys.rack[m] = racks.emplace(within[m][depth], racks.size()).first->second;
+      rack[m] = racks.emplace(within[m][depth], racks.size()).first->second;
     }
+    if (racks.size() < 2) continue;
+    keys.rack = std::move(rack);
     keys.racks = racks.size();
-    if (keys.racks > 1) return;
+    return;
   }
 }
 
-/// As many members as there are copies, from its share of the way on; behind the last the first
-/// follows. So as many shards as members make a ring, as Cassandra's SimpleStrategy does with one
-/// token each, and with as many members as there are copies of all shards each has its own. Where
-/// several begin at one member the copies of each are further away than those of the one before, as
-/// Kafka's (AdminUtils.assignReplicasToBrokers).
 void Loader::place_shard(TopologyGroup& group) {
   TopologyGroup::Shard& shard = *group.shard;
   if (shard.number == 0) shard.members = std::move(group.members);
@@ -499,24 +496,22 @@ void Loader::place_shard(TopologyGroup& group) {
                      fmt::format("write shards: {}", (size + copies - 1) / copies));
     return;
   }
-  const std::size_t begins = shard.number * size / shard.of;
-  std::size_t round = 0;  // how many shards before this one begin there, too
-  while (round < shard.number && (shard.number - round - 1) * size / shard.of == begins) ++round;
-  for (std::size_t i = 0; i < copies; ++i) {
-    const std::size_t away = i == 0 ? 0 : 1 + (round + i - 1) % (size - 1);
-    group.members.push_back(all[(begins + away) % size]);
-  }
   const Policy& policy = *group.policy;
   shard.primaries_vote = policy.primaries_vote && policy.primaries_vote(group.settings, size);
-  const bool of_components = std::ranges::none_of(all, &Ref::group);
-  if (!of_components || !policy.mixes_keys || !policy.mixes_keys(group.settings, size)) return;
+  const bool is_mixed = std::ranges::none_of(all, &Ref::group) && policy.mixes_keys &&
+                        policy.mixes_keys(group.settings, size);
   if (shard.number > 0) {
     shard.mixed = first.mixed;
-    return;
+  } else if (is_mixed) {
+    MixedKeys keys{all, std::vector<std::size_t>(size), 1, copies};
+    if (!group.settings.has("placement") || group.settings.text("placement") != "random")
+      find_racks(keys);
+    placement_ = place_across_racks(keys, shard.of);
+    shard.mixed = std::make_shared<const MixedKeys>(std::move(keys));
+  } else {
+    placement_ = place_on_ring(size, shard.of, copies);
   }
-  auto mixed = std::make_shared<MixedKeys>(MixedKeys{all, {}, 1, copies});
-  find_racks(*mixed);
-  shard.mixed = std::move(mixed);
+  for (const std::size_t member : placement_[shard.number]) group.members.push_back(all[member]);
 }
 
 void Loader::no_shards_here(const NamedAt& name) {

@@ -276,7 +276,30 @@ bool removes_setting(const Change& change) {
          (change.path.front() == "groups" || change.path.front() == "services");
 }
 
+/// Makes each `spread` in a value begin with its domain number `turn`.
+void rotate_spreads(Node& node, std::size_t turn, bool is_spread = false) {
+  if (is_spread && !node.items.empty()) {
+    const auto first = static_cast<std::ptrdiff_t>(turn % node.items.size());
+    std::ranges::rotate(node.items, node.items.begin() + first);
+  }
+  for (Node& item : node.items) rotate_spreads(item, turn);
+  for (MapEntry& entry : node.entries)
+    rotate_spreads(entry.value, turn, entry.key.text == "spread");
+}
+
 }  // namespace
+
+std::vector<Change> changes_at(const std::vector<DocumentPath>& paths, const Node& value) {
+  std::vector<Change> changes;
+  std::size_t turn = 0;
+  for (const DocumentPath& path : paths) {
+    changes.push_back({path.keys, value, {}});
+    const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
+                           path.keys[1].find('[') == std::string::npos;
+    if (is_single) rotate_spreads(changes.back().value, turn++, path.keys.back() == "spread");
+  }
+  return changes;
+}
 
 FoundPaths find_paths(const Node& root, const std::string& path, NewName new_name) {
   return PathFinder(root, path, new_name).find();

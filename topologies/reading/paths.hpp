@@ -37,6 +37,10 @@ struct Change {
   bool has_place = false;  ///< in the same text; else it takes the place of what it replaces
 };
 
+/// Returns one change for each path. A `spread` gives single components their domains in turn, as
+/// it does for the components of a range.
+std::vector<Change> changes_at(const std::vector<DocumentPath>& paths, const Node& value);
+
 /// Makes changes in a document that has been read. A changed key removes the keys that exclude it.
 /// The value `none` removes a map of settings from a group or a service.
 void make_changes(const std::vector<Change>& changes, Node& root);

@@ -125,7 +125,7 @@ void check_room(const Topology& topology, Diagnostics& diagnostics) {
           return hosts.has_room(host, {c});
         });
     if (!fits && component.number_in_range == 0) {
-      diagnostics.add(
+      diagnostics.too_small(
           component.settings->at("runs_on").place,
           fmt::format("'{}' takes more than any of its hosts has room for", component.name),
           hint_of_room(taken_by(component.settings->record("runs_on")),
@@ -142,7 +142,7 @@ void check_room(const Topology& topology, Diagnostics& diagnostics) {
   for (const auto& [host, components] : hosts.all()) {
     if (hosts.has_room(host, components)) continue;
     const TopologyComponent& of = topology.components[host];
-    diagnostics.add(
+    diagnostics.too_small(
         of.settings->at("room").place,
         fmt::format("{} components start on '{}', which has no room for all of them",
                     components.size(), of.name),

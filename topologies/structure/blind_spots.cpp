@@ -122,6 +122,9 @@ BlindSpots blind_spots_of(const Topology& topology) {
   for (const TopologyGroup& group : topology.groups) {
     const std::optional<bool> is_shared = causes.is_shared_in(group);
     any_shared = any_shared || is_shared == true;
+    if (group.shard && group.shard->number == 0 && group.shard->mixed &&
+        group.shard->mixed->racks > 1 && !group.settings.has("placement"))
+      spots.assumed_rack_aware.push_back(group.whole_name());
     if (is_shared == false && (!group.shard || group.shard->number == 0))
       spots.independent.push_back(&group);
   }

@@ -26,6 +26,8 @@ struct BlindSpots {
   std::vector<std::string> never_fail;
   /// Groups of several members that may fail, and no cause of failure that two of them share.
   std::vector<const TopologyGroup*> independent;
+  /// Groups whose replicas are taken to be in different domains, though the file does not say so.
+  std::vector<std::string> assumed_rack_aware;
   bool nothing_fails_together = false;  ///< all such groups are so, and no domain or network fails
 };
 BlindSpots blind_spots_of(const Topology& topology);

@@ -108,23 +108,30 @@ class Assumptions {
     look_at_clocks(components);
     if (!topology_.faults.empty()) say("faults are scripted");
     for (const TopologyWork& experiment : topology_.experiments) {
-      if (!experiment.group) say_not_seen(fmt::format("'{}': experiments", experiment.subject()));
+      if (!experiment.group)
+        say_other_cause(fmt::format("'{}': experiments", experiment.subject()));
     }
     for (const TopologyWork& work : topology_.work) {
       say(fmt::format("'{}' takes members of '{}' away", work.name, work.subject()));
-      if (work.settings.has("bad")) say_not_seen(fmt::format("a bad '{}'", work.name));
+      if (work.settings.has("bad")) say_other_cause(fmt::format("a bad '{}'", work.name));
     }
     return {broken_.begin(), broken_.end()};
   }
 
   /// What even the sets do not know, after `broken`.
   const std::set<std::string>& not_seen() const { return not_seen_; }
+  bool has_other_causes() const { return has_other_causes_; }
 
  private:
   void say(std::string what) { broken_.insert(std::move(what)); }
   void say_not_seen(const std::string& what) {
     not_seen_.insert(what);
     say(what);
+  }
+
+  void say_other_cause(const std::string& what) {
+    has_other_causes_ = true;
+    say_not_seen(what);
   }
 
   void look_at_load() {
@@ -196,7 +203,7 @@ class Assumptions {
     }
     for (const Entry& entry : component.failures()) {
       if (entry.settings.has("replaced")) {
-        say_not_seen(fmt::format("'{}' is down while a part is replaced", component.name));
+        say_other_cause(fmt::format("'{}' is down while a part is replaced", component.name));
       }
       if (!entry.settings.crew("time_to_repair").empty()) say("repairs wait for people");
       if (!entry.settings.has("repair")) continue;
@@ -230,10 +237,10 @@ class Assumptions {
   void look_at_group(std::size_t g) {
     const TopologyGroup& group = topology_.groups[g];
     if (group.settings.has("mistakes")) {
-      say_not_seen(fmt::format("'{}': people make mistakes", group.name));
+      say_other_cause(fmt::format("'{}': people make mistakes", group.name));
     }
     for (const TopologyWork& experiment : topology_.experiments) {
-      if (experiment.group == g) say_not_seen(fmt::format("'{}': experiments", group.name));
+      if (experiment.group == g) say_other_cause(fmt::format("'{}': experiments", group.name));
     }
     if (group.policy->beside) return;  // what it lacks goes on to the next
     for (const std::string& what : group.structure.takes_time) {
@@ -241,6 +248,9 @@ class Assumptions {
     }
     for (const std::string& what : group.structure.not_seen) {
       say_not_seen(fmt::format("'{}': {}", group.name, what));
+    }
+    for (const std::string& what : group.structure.other_causes) {
+      say_other_cause(fmt::format("'{}': {}", group.name, what));
     }
     for (const Ref ref : group.members) {
       if (ref.group) look_at_group(ref.index);
@@ -260,6 +270,7 @@ class Assumptions {
   const Success& success_;
   std::set<std::string> broken_;
   std::set<std::string> not_seen_;
+  bool has_other_causes_ = false;
 };
 
 /// Whatever may matter to a service.
@@ -286,14 +297,6 @@ bool may_fail(const TopologyComponent& component, bool on_demand) {
            (restarts || repair_of(entry.settings)->mean() > 0 ||
             entry.settings.truth("destroys_data"));
   });
-}
-
-/// A machine of which nobody wrote how it fails, nor that it does not. Clients, cables and rooms
-/// without a law are the frame of a drawing; a machine is what may break.
-bool has_no_law(const TopologyComponent& component) {
-  const bool machine =
-      component.is(Part::end_point) || component.is(Part::storage) || component.is(Part::forwarder);
-  return machine && !component.settings->has("failures");
 }
 
 /// The strikes of a domain, each with the members that have the mode which it brings.
@@ -487,6 +490,42 @@ void add_points_without_laws(const Topology& topology, const Success& success,
   }
 }
 
+/// Makes an element a cut set by itself, in place of all larger sets that contain it.
+void make_cut_of_one(std::uint32_t element, Structure& structure) {
+  std::vector<ElementSet>& cuts = structure.cuts.sets;
+  std::erase_if(cuts, [&](const ElementSet& cut) { return std::ranges::count(cut, element) > 0; });
+  cuts.insert(cuts.begin(), ElementSet{element});
+  if (!structure.paths) return;
+  for (ElementSet& path : structure.paths->sets) {
+    const auto at = std::ranges::lower_bound(path, element);
+    if (at == path.end() || *at != element) path.insert(at, element);
+  }
+}
+
+/// Replaces the single points that follow from the connections by those of a simulation.
+void adopt_single_points(const std::vector<ProvenPoint>& proven, Structure& structure) {
+  std::map<std::string, const ProvenPoint*> left;
+  for (const ProvenPoint& point : proven) left[point.name] = &point;
+  std::erase_if(structure.single_points, [&](const SinglePoint& point) {
+    const std::string& name = structure.elements[point.element].name;
+    if (left.erase(name) > 0) return false;
+    structure.not_seen.push_back(fmt::format("'{}' in another state: {}", name, point.why));
+    structure.has_other_causes = true;
+    return true;
+  });
+  for (const auto& [name, point] : left) {
+    const auto known = std::ranges::find(structure.elements, name, &StructureElement::name);
+    const auto element = static_cast<std::uint32_t>(known - structure.elements.begin());
+    if (known == structure.elements.end())
+      structure.elements.push_back({point->component, name, {}});
+    structure.single_points.push_back({element, point->why});
+    if (element >= structure.with_laws) continue;
+    make_cut_of_one(element, structure);
+    if (structure.no_probability.empty())
+      structure.no_probability.push_back(fmt::format("nothing takes over from '{}'", name));
+  }
+}
+
 /// What may fail, with how often it does.
 void find_elements(const Success& success, const std::set<std::size_t>& all,
                    const StructureQuestion& question, Structure& structure) {
@@ -547,6 +586,27 @@ void find_sets(const Success& success, const StructureQuestion& question, Struct
 
 }  // namespace
 
+bool has_no_law(const TopologyComponent& component) {
+  const bool machine =
+      component.is(Part::end_point) || component.is(Part::storage) || component.is(Part::forwarder);
+  return machine && !component.settings->has("failures");
+}
+
+std::vector<StructureElement> parts_that_may_fail(const Topology& topology) {
+  const std::map<std::size_t, std::vector<std::size_t>> members = topology.members_by_domain();
+  std::vector<StructureElement> parts;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
+    if (component.is(Part::domain)) add_strikes(topology, c, members, parts);
+    const bool degrades = std::ranges::any_of(component.failures(), [](const Entry& mode) {
+      return mode.settings.has("degraded") && comes(mode);
+    });
+    if (may_fail(component, false) || degrades || has_no_law(component))
+      parts.push_back({c, component.name, {}});
+  }
+  return parts;
+}
+
 Structure structure_of(const Topology& topology, std::size_t service,
                        const StructureQuestion& question) {
   const Success success(topology, service, question.wiring);
@@ -556,11 +616,13 @@ Structure structure_of(const Topology& topology, std::size_t service,
   Assumptions assumptions(topology, success);
   structure.no_probability = assumptions.broken(all);
   structure.not_seen.assign(assumptions.not_seen().begin(), assumptions.not_seen().end());
+  structure.has_other_causes = assumptions.has_other_causes();
   find_elements(success, all, question, structure);
   find_sets(success, question, structure);
   try {
     if (structure.stopped) throw Interrupted();
     add_points_without_laws(topology, success, all, structure);
+    if (question.single_points) adopt_single_points(*question.single_points, structure);
     structure.during_work = during_work(success, all);
     if (!structure.no_probability.empty() || !question.probabilities) return structure;
     find_probabilities(structure, success, question);

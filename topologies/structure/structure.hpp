@@ -13,6 +13,13 @@
 
 namespace nines {
 
+/// A part that a simulation has shown to be a single point of failure.
+struct ProvenPoint {
+  std::size_t component = 0;
+  std::string name;  ///< as `StructureElement::name`
+  std::string why;
+};
+
 struct StructureQuestion {
   std::size_t order = 3;            ///< of the largest cut sets that are listed
   std::size_t most_sets = 20'000;   ///< of cuts, and of paths
@@ -24,6 +31,8 @@ struct StructureQuestion {
   WiringPtr wiring = {};
   std::function<void(const std::string& what, std::optional<double> share)> progress = {};
   const std::atomic<bool>* interrupted = nullptr;
+  /// If given, these are the single points of failure, and the cut sets are made to agree.
+  std::optional<std::vector<ProvenPoint>> single_points = {};
 };
 
 /// A component that may fail, alone; or a strike of a domain, with those whom it takes down. Also a
@@ -67,9 +76,11 @@ struct Structure {
   std::vector<double> cut_probability;  ///< by cut; where there are probabilities
   std::optional<MinimalSets> paths;
 
-  /// What may take the service down and is not looked at, so that sets may be missing: "a majority
-  /// of votes". Empty: nothing.
+  /// What may take the service down and is not looked at, so that sets may be missing: "a bad
+  /// 'release'". Empty: nothing.
   std::vector<std::string> not_seen;
+  /// Whether any of that may take the service down without a second failure.
+  bool has_other_causes = false;
   /// Why there are no probabilities: "repairs of 'db' wait for the crew 'ops'". Empty: there are.
   std::vector<std::string> no_probability;
   double unavailability_low = 0.0;  ///< equal where the diagram was not cut off
@@ -80,6 +91,12 @@ struct Structure {
   std::vector<Importance> importance;  ///< by element that has laws
   bool exact() const { return unavailability_low == unavailability_high; }
 };
+
+/// Whether it is a machine of which nobody wrote how it fails, nor that it does not. Clients,
+/// cables and rooms without a failure mode are only the frame of a drawing.
+bool has_no_law(const TopologyComponent& component);
+/// Returns the candidates for a single point of failure, without their probabilities.
+std::vector<StructureElement> parts_that_may_fail(const Topology& topology);
 
 /// Throws std::invalid_argument where `at_s` meets a law that is not exponential.
 Structure structure_of(const Topology& topology, std::size_t service,

@@ -72,6 +72,7 @@ void Success::add_ends_of_group(std::size_t g) {
   for (const Ref ref : members_of(g)) {
     ref.group ? add_ends_of_group(ref.index) : add_end(ref.index);
   }
+  if (group.witness) add_end(*group.witness);
   for (const Clause& clause : group.needs) {
     for (const Ref ref : clause) ref.group ? add_ends_of_group(ref.index) : add_end(ref.index);
   }
@@ -108,7 +109,13 @@ std::size_t Success::need_of(std::size_t g, bool reads) const {
   return reads ? structure.need_for_reads : structure.need;
 }
 
-std::vector<int> Success::votes_of(std::size_t g) const {
+std::vector<int> Success::votes_of(std::size_t g, bool reads) const {
+  const TopologyGroup& group = topology_.groups[g];
+  const bool reads_any =
+      reads && group.settings.has("reads") && group.settings.text("reads") == "any";
+  const bool reads_need_fewer = reads && group.structure.need > 1;
+  if (!group.structure.counts.empty() && !reads_any && !reads_need_fewer)
+    return group.structure.counts;
   return nines::votes_of(topology_.groups[g].settings, members_of(g).size());
 }
 
@@ -117,10 +124,21 @@ const std::vector<Ref>& Success::members_of(std::size_t g) const {
   return group.shard && group.shard->mixed ? group.shard->mixed->members : group.members;
 }
 
-std::size_t Success::count_of(std::size_t g, const std::vector<std::uint8_t>& there) const {
+bool Success::has_majority(std::size_t g, const std::vector<std::uint8_t>& there,
+                           bool witness) const {
+  const TopologyGroup& group = topology_.groups[g];
+  const std::vector<int> of_each = nines::votes_of(group.settings, there.size());
+  std::size_t votes = witness ? 1 : 0;
+  for (std::size_t m = 0; m < there.size(); ++m)
+    votes += there[m] != 0 ? static_cast<std::size_t>(of_each[m]) : 0;
+  return votes >= group.structure.majority;
+}
+
+std::size_t Success::count_of(std::size_t g, const std::vector<std::uint8_t>& there,
+                              bool reads) const {
   const TopologyGroup& group = topology_.groups[g];
   if (!group.shard || !group.shard->mixed) {
-    const std::vector<int> votes = votes_of(g);
+    const std::vector<int> votes = votes_of(g, reads);
     std::size_t count = 0;
     for (std::size_t m = 0; m < there.size(); ++m) {
       if (there[m] != 0) count += static_cast<std::size_t>(votes[m]);
@@ -196,6 +214,8 @@ bool Success::group_usable(std::size_t g, const Ups& up, int depth) const {
     there.push_back(is ? 1 : 0);
   }
   if (count_of(g, there) < need_of(g)) return false;
+  if (!has_majority(g, there, group.witness && usable_within(*group.witness, up, depth + 1)))
+    return false;
   return std::all_of(group.needs.begin(), group.needs.end(), [&](const Clause& clause) {
     return group_is_by_path(clause) || std::any_of(clause.begin(), clause.end(), [&](Ref ref) {
              return ref.group ? group_usable(ref.index, up, depth + 1)
@@ -223,6 +243,8 @@ void Success::add_clause_support(const Clause& clause, Seen& seen) const {
       continue;
     }
     add_clause_support(members_of(ref.index), seen);
+    if (const auto& witness = topology_.groups[ref.index].witness)
+      add_support(*witness, true, seen);
     for (const Clause& inner : topology_.groups[ref.index].needs) add_clause_support(inner, seen);
   }
 }
@@ -314,7 +336,7 @@ class Chains {
       left.emplace_back();
       for (const std::size_t g : step.groups) {
         std::set<std::size_t> leaves;
-        collect(g, leaves);
+        collect(g, leaves, reads_);
         left.back().push_back(std::move(leaves));
       }
     }
@@ -322,14 +344,7 @@ class Chains {
       for (std::size_t i = 0; i < left.size() && why->empty(); ++i) {
         for (std::size_t k = 0; k < left[i].size() && why->empty(); ++k) {
           const std::size_t g = path.steps[i].groups[k];
-          std::set<std::size_t> copy = left[i][k];
-          const std::size_t count = thin(g, copy);
-          const bool matters = path.steps[i].kind != TopologyStep::Kind::any;
-          if (count < success_.need_of(g, reads_) && matters) {
-            *why = fmt::format("'{}' is left with {} of the {} {} that it needs",
-                               topology_.groups[g].name, count, success_.need_of(g, reads_),
-                               topology_.groups[g].settings.has("votes") ? "votes" : "members");
-          }
+          if (path.steps[i].kind != TopologyStep::Kind::any) *why = why_too_few(g, left[i][k]);
         }
       }
     }
@@ -345,7 +360,7 @@ class Chains {
             if (from_before && on) kept.insert(leaf);
           }
           const std::size_t g = path.steps[i].groups[k];
-          if (thin(g, kept) < success_.need_of(g, reads_)) kept.clear();
+          if (thin(g, kept, reads_) < needed_of(g, reads_)) kept.clear();
           if (kept.size() != left[i][k].size()) {
             left[i][k] = std::move(kept);
             changed = true;
@@ -382,7 +397,7 @@ class Chains {
     std::set<std::size_t> leaves;
     collect(g, leaves);
     std::erase_if(leaves, [&](std::size_t leaf) { return !at_hand(who, leaf); });
-    return thin(g, leaves) >= success_.need_of(g);
+    return thin(g, leaves) >= needed_of(g);
   }
 
   bool has_any(std::size_t who, const Clause& clause) {
@@ -392,7 +407,59 @@ class Chains {
     });
   }
 
-  void collect(std::size_t g, std::set<std::size_t>& leaves) {
+  /// Whether a serving member must reach the others, so that its callers need only that one.
+  bool has_coordinator(std::size_t g) const {
+    const TopologyGroup& group = topology_.groups[g];
+    return group.structure.is_counted_by_member && !(group.shard && group.shard->mixed) &&
+           success_.wiring().networked;
+  }
+  std::size_t needed_of(std::size_t g, bool reads = false) const {
+    return has_coordinator(g) ? 1 : success_.need_of(g, reads);
+  }
+
+  /// Empty: enough members of the group serve.
+  std::string why_too_few(std::size_t g, std::set<std::size_t> serving) {
+    if (thin(g, serving, reads_) >= needed_of(g, reads_)) return {};
+    const TopologyGroup& group = topology_.groups[g];
+    std::set<std::size_t> usable;
+    collect_usable(g, usable);
+    const std::size_t count = thin(g, usable, reads_);
+    if (count >= success_.need_of(g, reads_))
+      return fmt::format("no member of '{}' reaches enough of the others", group.name);
+    return fmt::format("'{}' is left with {} of the {} {} that it needs", group.name, count,
+                       success_.need_of(g, reads_),
+                       group.settings.has("votes") ? "votes" : "members");
+  }
+
+  /// Whether a member reaches the votes and the acknowledgements that it needs to serve.
+  bool reaches_enough(std::size_t leaf, std::size_t g, bool reads) {
+    std::vector<std::uint8_t> there;
+    for (const Ref ref : success_.members_of(g)) {
+      std::set<std::size_t> below;
+      if (ref.group) collect(ref.index, below);
+      const bool is = ref.group
+                          ? thin(ref.index, below) >= needed_of(ref.index)
+                          : serves(ref.index) && (ref.index == leaf || reach_(leaf, ref.index));
+      there.push_back(is ? 1 : 0);
+    }
+    if (has_coordinator(g) && success_.count_of(g, there, reads) < success_.need_of(g, reads))
+      return false;
+    const TopologyGroup& group = topology_.groups[g];
+    const bool any_answers =
+        reads && group.settings.has("reads") && group.settings.text("reads") == "any";
+    const bool witness = group.witness && serves(*group.witness) && reach_(leaf, *group.witness);
+    return any_answers || (reads && group.settings.has("read_quorum")) ||
+           success_.has_majority(g, there, witness);
+  }
+
+  /// Adds the members that could serve.
+  void collect(std::size_t g, std::set<std::size_t>& leaves, bool reads = false) {
+    collect_usable(g, leaves);
+    if (topology_.groups[g].structure.majority == 0 && !has_coordinator(g)) return;
+    std::erase_if(leaves, [&](std::size_t leaf) { return !reaches_enough(leaf, g, reads); });
+  }
+
+  void collect_usable(std::size_t g, std::set<std::size_t>& leaves) {
     const TopologyGroup& group = topology_.groups[g];
     for (const Ref ref : success_.members_of(g)) {
       std::set<std::size_t> below;
@@ -411,15 +478,15 @@ class Chains {
   }
 
   /// Drops the leaves of groups below that do not stand; how many members of this one are left.
-  std::size_t thin(std::size_t g, std::set<std::size_t>& leaves) const {
+  std::size_t thin(std::size_t g, std::set<std::size_t>& leaves, bool reads = false) const {
     std::vector<std::uint8_t> there;
     for (const Ref ref : success_.members_of(g)) {
-      const bool is = ref.group ? thin(ref.index, leaves) >= success_.need_of(ref.index)
-                                : leaves.count(ref.index) > 0;
+      const bool is =
+          ref.group ? thin(ref.index, leaves) >= needed_of(ref.index) : leaves.count(ref.index) > 0;
       if (ref.group && !is) drop(ref.index, leaves);
       there.push_back(is ? 1 : 0);
     }
-    return success_.count_of(g, there);
+    return success_.count_of(g, there, reads);
   }
 
   void drop(std::size_t g, std::set<std::size_t>& leaves) const {
@@ -456,6 +523,8 @@ bool Success::only_counts(const TopologyPath& path) const {
   };
   const std::size_t g = path.steps[0].groups[0];
   const std::vector<Ref>& members = members_of(g);
+  const GroupStructure& structure = topology_.groups[g].structure;
+  if (structure.majority > 0 || structure.is_counted_by_member) return false;
   return topology_.groups[g].needs.empty() && needs_no_path(service_.from, service_.needs) &&
          std::all_of(members.begin(), members.end(), [&](Ref member) {
            return !member.group &&
@@ -469,7 +538,7 @@ bool Success::enough_reached(std::size_t g, bool reads, const Given& given) cons
     const bool is = given.usable(member.index) && given.reach(service_.from, member.index);
     there.push_back(is ? 1 : 0);
   }
-  return count_of(g, there) >= need_of(g, reads);
+  return count_of(g, there, reads) >= need_of(g, reads);
 }
 
 bool Success::path_stands(const TopologyPath& path, const Given& given, std::string* why) const {

@@ -63,12 +63,15 @@ class Success {
   /// How many members of a group must serve; for reads where they ask otherwise.
   std::size_t need_of(std::size_t group, bool reads = false) const;
   /// As how many each member of a group counts there.
-  std::vector<int> votes_of(std::size_t group) const;
+  std::vector<int> votes_of(std::size_t group, bool reads = false) const;
   /// Who serves its requests: of shards that mix their keys the members of all.
   const std::vector<Ref>& members_of(std::size_t group) const;
   /// What `need_of` asks for, given who of `members_of` is there: their votes or, of shards that
   /// mix their keys, the copies that are left of the key that has fewest.
-  std::size_t count_of(std::size_t group, const std::vector<std::uint8_t>& there) const;
+  std::size_t count_of(std::size_t group, const std::vector<std::uint8_t>& there,
+                       bool reads = false) const;
+  /// Whether these members, and the witness if it is there, have the majority that a group needs.
+  bool has_majority(std::size_t group, const std::vector<std::uint8_t>& there, bool witness) const;
   /// The one group of which the client must reach enough, if the service asks for nothing else.
   std::optional<std::size_t> only_group() const;
   /// Components that forward.

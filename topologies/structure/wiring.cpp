@@ -59,9 +59,12 @@ std::vector<std::size_t> roles_of(const Topology& topology) {
     if (mixed && group.shard->number > 0) continue;  // they are one
     const std::vector<Ref>& members = mixed ? group.shard->mixed->members : group.members;
     const std::vector<int> votes = votes_of(group.settings, members.size());
+    const std::vector<int>& counts = group.structure.counts;
+    if (group.witness) memberships[*group.witness] += fmt::format(" w{}", g);
     for (std::size_t m = 0; m < members.size(); ++m) {
       const Ref ref = members[m];
       if (!ref.group) memberships[ref.index] += fmt::format(" g{}x{}", g, votes[m]);
+      if (!counts.empty() && counts[m] == 0) memberships[ref.index] += " not counted";
     }
   }
   const std::vector<bool> named = named_alone(topology);

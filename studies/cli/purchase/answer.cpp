@@ -10,6 +10,15 @@
 namespace nines::cli::sheet {
 namespace {
 
+/// Says how likely an RTO or RPO is violated.
+std::string violations_text(const Phrasing& p, const JudgedObjective& o) {
+  const std::string odds =
+      p.odds(map_falling(o.share_met().value_or(Estimate{}), [](double met) { return 1.0 - met; }));
+  return o.lifetimes_met ? p.say("violated in {} of 100 periods of {}",
+                                 "{1}을 100번 겪으면 그중 {0} 위반", odds, p.lifetime())
+                         : p.say("violated in {} of 100 cases", "100번 중 {} 위반", odds);
+}
+
 bool is_of_downtime(const JudgedObjective& o) {
   return o.measure == "unavailability" || o.measure == "downtime_per_year_s";
 }
@@ -85,7 +94,8 @@ std::vector<std::string> objectives_met(const Phrasing& p, const Candidate& desi
   std::vector<std::string> others;
   for (const JudgedObjective& o : design.planned.objectives) {
     if (!is_of_downtime(o) || !p.purchase.allowance_s)
-      others.push_back(p.measure(o.measure) + " (" + p.limit(o) + ")");
+      others.push_back(p.measure(o.measure) + " (" + p.limit(o) +
+                       (!o.mean && o.share_met() ? "; " + violations_text(p, o) : "") + ")");
   }
   if (!others.empty()) {
     sentences.push_back(
@@ -294,7 +304,8 @@ Answer one_design(const Phrasing& p, const Candidate& only) {
     answer.sentences.push_back(say("No objective was set.", "목표는 정하지 않았습니다."));
   }
   if (!missed.empty() &&
-      std::ranges::count_if(only.planned.objectives, std::not_fn(is_of_downtime)) > 0) {
+      (only.planned.missed == "request_availability" ||
+       std::ranges::count_if(only.planned.objectives, std::not_fn(is_of_downtime)) > 0)) {
     answer.sentences.push_back(say("Missed: {}.", "미달한 목표: {}.", say.names(missed)));
   }
   return answer;
@@ -312,19 +323,22 @@ Answer answer_of_purchase(const Phrasing& p) {
 std::vector<std::string> missed_objectives(const Phrasing& p, const Candidate& design) {
   std::vector<std::string> names;
   for (const JudgedObjective& o : design.planned.objectives) {
+    const std::optional<Estimate> met = o.share_met();
     const bool misses = o.mean ? (o.at_least ? o.mean->high < o.limit : o.mean->low > o.limit)
-                               : o.years_met && o.years_met->high < kMostYearsMeet;
+                               : met && met->high < o.required_share;
     if (!misses && o.measure != design.planned.missed) continue;
     std::string figure;
     if (o.mean && !is_of_downtime(o)) {
       figure = p.say(" ({} instead of {})", "({}, 목표는 {})",
                      p.amount(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
                      p.amount(o.measure, o.limit, 1e-6 * o.limit));
-    } else if (!o.mean && o.years_met) {
-      figure = p.say(" (met in {} of 100 cases)", "(100번 중 {} 충족)", p.odds(*o.years_met));
+    } else if (!o.mean && met) {
+      figure = " (" + violations_text(p, o) + ")";
     }
     add_once(names, p.measure(o.measure) + figure);
   }
+  if (names.empty() && design.planned.missed == "request_availability")
+    names.push_back(p.say("availability, counting failed requests", "가용성(실패한 요청 포함)"));
   return names;
 }
 

@@ -67,7 +67,7 @@ std::string to_digits(double value, int digits) {
   if (!(value > 0) || std::isinf(value)) return number(std::max(0.0, value));
   const double last = std::pow(10.0, std::floor(std::log10(value)) + 1.0 - digits);
   const double rounded = std::round(value / last) * last;
-  return rounded >= 100 && rounded < 1e18 ? cli::money(rounded) : fmt::format("{:.3g}", rounded);
+  return rounded >= 100 && rounded < 1e18 ? cli::money(rounded) : number(rounded);
 }
 
 bool Phrasing::has_losses() const { return !losses().empty(); }

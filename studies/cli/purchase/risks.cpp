@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/cli/purchase/sections.hpp"
 #include "studies/cli/summary/teller.hpp"
+#include "studies/data_loss.hpp"
 #include "studies/purchase/accounts.hpp"
 
 namespace nines::cli::sheet {
@@ -126,27 +127,6 @@ std::string month_of_overload(const Phrasing& p) {
   return {};
 }
 
-/// Single failures of the members of a large group are one cause.
-void join_members(const Phrasing& p, const Topology& topology, std::vector<Cause>& causes) {
-  for (const TopologyGroup& group : topology.groups) {
-    std::set<std::string> of_members;
-    for (const std::size_t c : group.components()) {
-      of_members.insert(words_of_set(topology, p.say, {topology.components[c].name}));
-    }
-    const auto is_member = [&](const Cause& cause) { return of_members.contains(cause.words); };
-    if (std::ranges::count_if(causes, is_member) < 3) continue;
-    Cause all{p.say("failure of any one of the {} in {}", "{1} 구성원 {0}개 중 하나의 고장",
-                    of_members.size(), group.whole_name()),
-              {0.0, 0.0, 0.0}};
-    for (const Cause& cause : causes) {
-      if (is_member(cause)) add_share(all.share, cause.share);
-    }
-    std::erase_if(causes, is_member);
-    causes.push_back(std::move(all));
-  }
-  std::ranges::stable_sort(causes, std::greater<>(), [](const Cause& c) { return c.share.value; });
-}
-
 /// A plan counts overload as downtime, unless the service says how much is enough. Then only
 /// degraded time far beyond the downtime is of another kind.
 bool is_all_counted(const Phrasing& p, const ServiceEstimates& s) {
@@ -158,11 +138,11 @@ bool is_all_counted(const Phrasing& p, const ServiceEstimates& s) {
 }
 
 std::string data_losses(const Phrasing& p) {
-  Estimate a_year{0.0, 0.0, 0.0};
-  for (const GroupEstimates& group : p.lead()->planned.estimates.groups) {
-    if (!group.losses || !group.losses->may_lose_data) continue;
-    const Estimate& own = group.losses->data_losses_per_year;
-    a_year = {a_year.value + own.value, a_year.low + own.low, a_year.high + own.high};
+  const Estimates& estimates = p.lead()->planned.estimates;
+  Estimate a_year{0.0, 0.0, 0.0};  // of the service that loses most
+  for (const ServiceEstimates& service : estimates.services) {
+    const std::optional<Estimate> own = data_loss_of(estimates, service).data_losses_per_year;
+    if (own && own->value > a_year.value) a_year = *own;
   }
   if (!(a_year.value > 0)) return {};
   return p.say("All copies of some data are lost once in {}.",
@@ -177,10 +157,8 @@ std::vector<Cause> causes_of_lead(const Phrasing& p) {
   const Report report{*lead.compiled->topology, lead.compiled->campaign, no_outcome,
                       lead.planned.estimates};
   const SummaryOptions options{p.language};
-  std::vector<Cause> causes =
-      causes_by_share(teller_of(report, options), service_of(p.purchase, lead.planned.estimates));
-  join_members(p, report.topology, causes);
-  return causes;
+  return causes_by_share(teller_of(report, options),
+                         service_of(p.purchase, lead.planned.estimates));
 }
 
 std::string load_against_capacity(const Phrasing& p, const Candidate& design) {
@@ -213,8 +191,9 @@ Section what_takes_it_down(const Phrasing& p) {
                                  p.say(": {} a year.", ": 연간 {}.", p.time(part_s)));
   }
   std::vector<std::string> alone;
-  for (const std::string& name :
-       single_points_of(service_of(p.purchase, p.lead()->planned.estimates))) {
+  Estimates estimates = p.lead()->planned.estimates;
+  add_single_failures(*p.lead()->compiled->topology, estimates);
+  for (const std::string& name : single_points_of(service_of(p.purchase, estimates))) {
     alone.push_back(safe(without_domain(name)));
   }
   if (!alone.empty()) {
@@ -267,10 +246,10 @@ Section what_remains(const Phrasing& p) {
   sentences.push_back(data_losses(p));
   if (const std::string work = unfinished_work(p.say, p.lead()->planned.estimates); !work.empty())
     sentences.push_back(safe(work) + ".");
-  if (sheds_load(s) && s.degraded_per_year_s && !is_all_counted(p, s)) {
+  if (is_led_by_requests(s) && s.degraded_per_year_s && !is_all_counted(p, s)) {
     sentences.push_back(
-        p.say("It also turns some requests away for {} a year, which does not count as downtime.",
-              "그 밖에 연간 {} 동안 일부 요청을 거절하지만, 중단으로 세지 않았습니다.",
+        p.say("Some requests also fail for {} a year, which does not count as downtime.",
+              "그 밖에 연간 {} 동안 일부 요청이 실패하지만, 중단으로 세지 않았습니다.",
               p.time(*s.degraded_per_year_s)));
   }
   if (is_too_narrow(s)) {

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "studies/cli/summary/findings.hpp"
 #include "studies/cli/summary/teller.hpp"
 #include "studies/input_effects.hpp"
 #include "studies/stopping.hpp"
@@ -194,6 +195,7 @@ SummaryLines warning_lines(const Teller& teller) {
   SummaryLines lines;
   for (const std::string& text :
        {weakness_of_runs(teller), single_points(teller), shortfall(teller),
+        assumed_placement(teller.say, teller.report.topology),
         unfinished_work(teller.say, teller.report.estimates)}) {
     if (!text.empty()) lines.push_back({teller.say("Warning", "경고"), text, Tone::warm});
   }

@@ -1,7 +1,9 @@
 // How long and how often each service is down, and what is lost.
 #include <algorithm>
+#include <set>
 
 #include "engine/base/lists.hpp"
+#include "studies/cli/summary/findings.hpp"
 #include "studies/cli/summary/teller.hpp"
 
 namespace nines::cli {
@@ -11,7 +13,7 @@ constexpr std::size_t kMostServicesTold = 8;
 
 /// Never rounded up to a whole number: 3.96 nines are not four.
 std::string nines_told(double unavailability) {
-  const double nines = std::max(0.0, -std::log10(unavailability));
+  const double nines = std::clamp(0.0 - std::log10(unavailability), 0.0, kMostNines);
   return fmt::format("{:.1f}", std::min(nines, std::floor(nines + 1e-9) + 0.9));
 }
 
@@ -31,14 +33,20 @@ std::string doubted_downtime_of(const Teller& teller, const ServiceEstimates& s,
   const auto range = [&](const std::string& from, const std::string& to) {
     return from == to ? from : say("{} … {}", "{}~{}", from, to);
   };
-  return say("on average {}, {} nines", "평균 {}, {} 나인",
-             teller.per(range(say.rough_time(low * span_s), say.rough_time(high * span_s))),
-             low > 0 ? range(nines_told(low), nines_told(high)) : "≥ " + nines_told(high));
+  return say(
+      "on average {}, {} nines", "평균 {}, {} 나인",
+      teller.per(range(say.rough_time(low * span_s), say.rough_time(high * span_s))),
+      !is_negligible(low) ? range(nines_told(low), nines_told(high)) : "≥ " + nines_told(high));
 }
 
 /// With the widest range that is known of it.
 std::string downtime_of(const Teller& teller, const ServiceEstimates& s) {
   const Wording& say = teller.say;
+  if (is_beyond_nine_nines(s)) {
+    return say(
+        "beyond nine nines: the modelled causes are negligible, and unmodelled ones will dominate",
+        "9 나인 초과: 모델에 넣은 원인은 무시할 만하며, 모델에 없는 원인이 좌우합니다");
+  }
   if (const ServiceDoubt* const doubt = teller.doubt_of(s); doubt != nullptr && !s.none_seen) {
     std::string range = doubted_downtime_of(teller, s, doubt->unavailability);
     if (teller.services.size() > 1) return range;  // the line of the inputs says what it is
@@ -61,24 +69,29 @@ std::string downtime_of(const Teller& teller, const ServiceEstimates& s) {
                                            say.time(down.high));
 }
 
-/// Empty: it sheds no load worth telling.
-std::string shedding_of(const Teller& teller, const ServiceEstimates& s) {
-  if (!sheds_load(s) || !s.request_availability || !s.degraded_per_year_s) return {};
-  const double failed = 1.0 - s.request_availability->value;
+std::string requests_of(const Teller& teller, const ServiceEstimates& s) {
   const Wording& say = teller.say;
-  const double time_s = s.degraded_per_year_s->value;
+  const Estimate failed = failed_share_of(s).value_or(Estimate{});
+  if (is_negligible(failed.value)) {
+    return say(
+        "beyond nine nines: the modelled causes are negligible, and unmodelled ones will dominate",
+        "9 나인 초과: 모델에 넣은 원인은 무시할 만하며, 모델에 없는 원인이 좌우합니다");
+  }
+  const double time_s = s.degraded_per_year_s.value_or(Estimate{}).value;
   const double share = time_s / (teller.estimates.per.years() * kYear_s);
   const std::string when = share < 0.05 ? teller.per(say.rough_time(time_s))
                                         : say("{} of the time", "전체 시간의 {}", say.share(share));
-  return say("SHEDS LOAD for {}, not counted as downtime: {} % of all requests fail",
-             "가동 중에도 {} 동안 요청 일부를 거부: 전체 요청의 {}% 실패", when,
-             rough(100.0 * failed));
+  return say(
+      "{} % succeed, {} nines (noise ±{} of the failed ones); some fail for {} while it is up",
+      "{}% 성공, {} 나인(실패율 오차 ±{}); 가동 중에도 {} 동안 일부 실패",
+      percent(1.0 - failed.value, failed.value), nines_told(failed.value),
+      say.share(std::clamp(0.5 * (failed.high - failed.low) / failed.value, 0.01, 10.0)), when);
 }
 
 std::string outages_of(const Teller& teller, const ServiceEstimates& s) {
   const Wording& say = teller.say;
   const double count = s.outages_per_year.value;
-  if (!(count > 0) || !s.outage_length_s) return {};
+  if (!(count > 0) || !s.outage_length_s || is_beyond_nine_nines(s)) return {};
   std::string text = count >= 0.5 || teller.estimates.per.run
                          ? teller.per(say("{}", "{}회", rough(count)))
                          : say("one in {} years", "{}년에 1회", rough(1.0 / count));
@@ -92,29 +105,48 @@ std::string outages_of(const Teller& teller, const ServiceEstimates& s) {
                            "; 실행 20회 중 1회는 중단 시간이 {} 초과", say.rough_time(bad_s)));
 }
 
-std::string losses_of(const Teller& teller, const GroupEstimates& group) {
-  const Wording& say = teller.say;
-  if (!group.losses) return {};
-  const LossEstimates& losses = *group.losses;
-  const auto how_often = [&](double count) {
-    return count >= 0.5 || teller.estimates.per.run
-               ? teller.per(say("{} times", "{}회", rough(count)))
-               : say("once in {} years", "{}년에 1회", rough(1.0 / count));
-  };
-  std::vector<std::string> parts;
-  if (losses.followed && losses.losses_per_year.value > 0) {
-    const std::string often = how_often(losses.losses_per_year.value);
-    parts.push_back(
-        losses.counted
-            ? say("acknowledged writes {}, {} on average", "승인된 쓰기 유실 {}, 평균 {}", often,
-                  teller.per(say("{} writes", "{}건", rough(losses.lost_writes_per_year.value))))
-            : say("acknowledged writes {}", "승인된 쓰기 유실 {}", often));
+/// A line for each service that stores data; one for all if they store it in the same groups.
+SummaryLines data_lines(const Teller& teller) {
+  constexpr std::size_t kMostLines = 2;
+  std::vector<std::pair<std::string, ServiceDataLoss>> losses;
+  for (const ServiceEstimates* const s : teller.services) {
+    ServiceDataLoss loss = data_loss_of(teller.estimates, *s);
+    const bool is_known = std::ranges::any_of(
+        losses, [&](const auto& one) { return one.second.groups == loss.groups; });
+    if (!loss.groups.empty() && !is_known) losses.emplace_back(s->name, std::move(loss));
   }
-  if (losses.data_losses_per_year.value > 0) {
-    parts.push_back(
-        say("all copies {}", "모든 복제본 유실 {}", how_often(losses.data_losses_per_year.value)));
+  std::ranges::stable_sort(losses, std::greater<>(), [](const auto& one) {
+    return std::pair(one.second.lost_writes_per_year.value_or(Estimate{}).value,
+                     one.second.data_losses_per_year.value_or(Estimate{}).value);
+  });
+  SummaryLines lines;
+  for (const auto& [service, loss] : first_of(losses, kMostLines)) {
+    lines.push_back({teller.say("Data", "데이터"),
+                     (losses.size() > 1 ? service + ": " : "") +
+                         data_loss_text(teller.say, teller.estimates.per, loss),
+                     loss.losing.empty() ? Tone::plain : Tone::warm,
+                     loss.losing.empty() && !loss.lacks_write_rate()});
   }
-  return parts.empty() ? "" : say("{} loses {}", "{}: {}", group.name, joined(parts, "; "));
+  if (losses.size() > kMostLines) {
+    lines.back().text +=
+        teller.say("; {} more services store data", "; 데이터를 저장하는 서비스 {}개 더",
+                   losses.size() - kMostLines);
+  }
+  return lines;
+}
+
+/// The longest pause of each part, over all services.
+SummaryLines pause_lines(const Teller& teller) {
+  std::vector<Pause> all;
+  std::set<std::string> seen;
+  for (const ServiceEstimates* const s : teller.services) {
+    if (s->single_failures) append(all, s->single_failures->pauses);
+  }
+  std::ranges::stable_sort(all, std::greater<>(),
+                           [](const Pause& p) { return std::round(1e3 * p.length_s); });
+  std::erase_if(all, [&](const Pause& pause) { return !seen.insert(pause.part).second; });
+  if (all.empty()) return {};
+  return {{teller.say("Pauses", "일시 중단"), joined(pause_phrases(teller.say, all, 2), "; ")}};
 }
 
 }  // namespace
@@ -123,19 +155,27 @@ SummaryLines of_the_service(const Teller& teller) {
   const Wording& say = teller.say;
   const ServiceEstimates& s = *teller.services.front();
   const std::string label = say("Downtime", "중단 시간");
-  SummaryLines lines{{label, downtime_of(teller, s)}};
-  if (teller.doubt_of(s) != nullptr && !s.none_seen) {
-    lines.front().is_urgent = true;
-    lines.push_back({label, mean_downtime_of(teller, s) +
-                                say(" with the likeliest inputs, which the other lines assume",
-                                    "(대푯값 기준, 다른 줄도 같음)")});
-  }
+  SummaryLines lines;
   const auto add = [&](SummaryLine line) {
     if (!line.text.empty()) lines.push_back(std::move(line));
   };
-  add({.label = label, .text = shedding_of(teller, s), .tone = Tone::bad, .is_urgent = true});
+  const SummaryLine causes{say("Causes", "원인"), causes_of(teller, s)};
+  const bool by_requests = is_led_by_requests(s);
+  if (by_requests) {
+    add({say("Requests", "요청"), requests_of(teller, s)});
+    add(causes);
+  }
+  const bool is_doubted = teller.doubt_of(s) != nullptr && !s.none_seen && !is_beyond_nine_nines(s);
+  add({.label = label,
+       .text = downtime_of(teller, s),
+       .is_urgent = !by_requests && (is_doubted || is_beyond_nine_nines(s))});
+  if (is_doubted) {
+    add({label, mean_downtime_of(teller, s) +
+                    say(" with the likeliest inputs, which the other lines assume",
+                        "(대푯값 기준, 다른 줄도 같음)")});
+  }
   add({say("Outages", "장애"), outages_of(teller, s), Tone::plain, true});
-  add({say("Causes", "원인"), causes_of(teller, s)});
+  if (!by_requests) add(causes);
   return lines;
 }
 
@@ -145,9 +185,11 @@ SummaryLines of_each_service(const Teller& teller) {
   SummaryLines lines;
   for (const ServiceEstimates* const s : first_of(teller.services, kMostServicesTold)) {
     const std::string label = shortened(s->name, kWidestName);
-    const std::string shedding = shedding_of(teller, *s);
-    const std::string causes = s->none_seen ? "" : say("; ", "; 원인: ") + causes_of(teller, *s);
-    const bool is_plain = s->none_seen || teller.doubt_of(*s) != nullptr;
+    const bool by_requests = is_led_by_requests(*s);
+    const std::string found = causes_of(teller, *s);
+    const std::string causes = found.empty() ? "" : say("; ", "; 원인: ") + found;
+    const bool is_plain =
+        s->none_seen || teller.doubt_of(*s) != nullptr || is_beyond_nine_nines(*s);
     const double half = s->none_seen ? 0.0
                                      : 0.5 * (s->unavailability.high - s->unavailability.low) /
                                            s->unavailability.value;
@@ -157,12 +199,13 @@ SummaryLines of_each_service(const Teller& teller) {
                        say(" (noise ±{})", "(오차 ±{})", say.share(std::max(half, 0.01)));
     SummaryLine verdict = verdict_of(teller, *s);
     if (!verdict.text.empty()) lines.push_back({label, verdict.text, verdict.tone});
-    lines.push_back(
-        {label,
-         (s->none_seen ? say("Downtime: ", "중단 시간: ") : say("Down ", "중단 시간: ")) +
-             downtime + (shedding.empty() ? causes : "; " + shedding),
-         shedding.empty() ? Tone::plain : Tone::bad});
-    lines.back().is_urgent = !shedding.empty();
+    const std::string down =
+        (s->none_seen || is_beyond_nine_nines(*s) ? say("Downtime: ", "중단 시간: ")
+                                                  : say("Down ", "중단 시간: ")) +
+        downtime;
+    lines.push_back({label, by_requests ? say("Requests: {}{}. {}", "요청: {}{}. {}",
+                                              requests_of(teller, *s), causes, down)
+                                        : down + causes});
   }
   if (teller.services.size() > kMostServicesTold) {
     lines.push_back({"…", say("{} more services, none of them down for longer",
@@ -174,29 +217,8 @@ SummaryLines of_each_service(const Teller& teller) {
 
 SummaryLines losses_and_costs(const Teller& teller) {
   const Wording& say = teller.say;
-  std::vector<const GroupEstimates*> losing;
-  bool may_lose = false;
-  for (const GroupEstimates& group : teller.estimates.groups) {
-    may_lose = may_lose || group.losses;
-    if (!losses_of(teller, group).empty()) losing.push_back(&group);
-  }
-  SummaryLines lines;
-  if (!losing.empty()) {
-    const GroupEstimates* const most = std::ranges::max(losing, {}, [](const GroupEstimates* g) {
-      const LossEstimates losses = g->losses.value_or(LossEstimates{});
-      return std::pair(losses.lost_writes_per_year.value, losses.data_losses_per_year.value);
-    });
-    const std::string others =
-        losing.size() > 1
-            ? say("; {} more lose some", "; 그 밖에 {}개 그룹도 유실", losing.size() - 1)
-            : "";
-    lines.push_back({say("Data", "데이터"), losses_of(teller, *most) + others, Tone::warm});
-  } else if (may_lose) {
-    lines.push_back(
-        {say("Data", "데이터"),
-         say("no loss of acknowledged writes was seen", "승인된 쓰기의 유실이 관측되지 않음"),
-         Tone::plain, true});
-  }
+  SummaryLines lines = pause_lines(teller);
+  append(lines, data_lines(teller));
   if (const auto& costs = teller.estimates.costs) {
     lines.push_back({say("Cost", "비용"),
                      teller.per(money(costs->all.value) + " " + costs->currency), Tone::plain,

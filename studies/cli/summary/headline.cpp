@@ -12,6 +12,20 @@ namespace {
 std::string sentence_of(const Teller& teller, const ServiceEstimates& s,
                         const std::vector<Cause>& causes) {
   const Wording& say = teller.say;
+  if (is_led_by_requests(s)) {
+    const double failed = failed_share_of(s).value_or(Estimate{}).value;
+    const std::string serves =
+        say("{} serves {} % of its requests.", "{} 서비스는 요청의 {}%를 처리합니다.", s.name,
+            percent(1.0 - failed, failed));
+    return causes.empty() ? serves
+                          : say("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
+                                serves, causes.front().words);
+  }
+  if (is_beyond_nine_nines(s)) {
+    return say("In this model the downtime of {} is negligible. Unmodelled causes will dominate.",
+               "이 모델에서 {} 서비스의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.",
+               s.name);
+  }
   if (s.none_seen && std::isinf(s.nines.low)) {
     return say("{} is never down: nothing that it needs fails.",
                "{} 서비스는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", s.name);
@@ -65,7 +79,7 @@ Headline headline_of(const Report& report, Language language, std::size_t servic
   const SummaryOptions options{language};
   const Teller teller = teller_of(report, options);
   const ServiceEstimates& s = teller.estimates.services.at(service);
-  std::vector<Cause> causes = causes_by_share(teller, s);
+  std::vector<Cause> causes = leading_causes(teller, s);
   return {sentence_of(teller, s, causes),
           verdicts_on(teller, teller.estimates.services.at(s.part_of.value_or(service))),
           std::move(causes)};

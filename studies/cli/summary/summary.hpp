@@ -41,9 +41,4 @@ RunSummary summary_of(const Report& report, const SummaryOptions& options);
 
 std::string summary_text(const RunSummary& summary, const Paint& paint);
 
-/// Whether fewer runs meet the objective than a gate asks for.
-inline bool fails_gate(const ObjectiveEstimate& objective, double gate) {
-  return objective.met.value < gate;
-}
-
 }  // namespace nines::cli

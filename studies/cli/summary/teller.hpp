@@ -22,6 +22,11 @@ struct Teller {
   const ServiceDoubt* doubt_of(const ServiceEstimates& service) const;
 };
 
+inline bool is_beyond_nine_nines(const ServiceEstimates& s) {
+  return s.none_seen ? s.unavailability.high > 0 && is_negligible(s.unavailability.high)
+                     : is_negligible(s.unavailability.value);
+}
+
 // summary.cpp
 Teller teller_of(const Report& report, const SummaryOptions& options);
 
@@ -45,9 +50,12 @@ void add_share(Estimate& sum, const Estimate& share);
 /// Sets that differ only in which members of a group they have get the same words.
 std::string words_of_set(const Topology& topology, const Wording& say,
                          const std::vector<std::string>& names);
-/// Largest first.
+/// Returns the causes of the downtime, largest first. Equal parts count as one cause; if that
+/// leaves too many, so do equal failure modes.
 std::vector<Cause> causes_by_share(const Teller& teller, const ServiceEstimates& service);
-/// Empty: no downtime was seen.
+/// The same for the figure that leads the result: failed requests, or else downtime.
+std::vector<Cause> leading_causes(const Teller& teller, const ServiceEstimates& service);
+/// Those in one line. Empty: nothing went wrong in any run.
 std::string causes_of(const Teller& teller, const ServiceEstimates& service);
 
 // caveats.cpp

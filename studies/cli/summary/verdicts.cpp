@@ -28,17 +28,19 @@ std::string target_of(const Teller& teller, const ObjectiveEstimate& o) {
   if (o.name == "requests")
     return say("{} of requests served", "요청 {} 처리", say.target(o.target));
   if (o.name == "rto_s")
-    return say("Outages of at most {}", "장애 1회 {} 이내", say.time(o.target));
+    return say("Outages of at most {} (RTO)", "장애 1회 {} 이내(RTO)", say.time(o.target));
   if (o.name == "rpo_s")
-    return say("Recovery point of at most {}", "목표 복구 시점 {} 이내", say.time(o.target));
+    return say("Recovery point of at most {} (RPO)", "목표 복구 시점 {} 이내(RPO)",
+               say.time(o.target));
   if (o.name == "experiments") return say("Experiments with {}", "{} 실험", o.of);
-  return o.target == 0
-             ? say("No acknowledged write lost", "승인된 쓰기 유실 없음")
-             : say("Losses of at most {} writes", "유실 1회 쓰기 {}건 이내", number(o.target));
+  return o.target == 0 ? say("No acknowledged write lost (RPO)", "승인된 쓰기 유실 없음(RPO)")
+                       : say("Losses of at most {} writes (RPO)", "유실 1회 쓰기 {}건 이내(RPO)",
+                             number(o.target));
 }
 
 /// "8 years of 100", "1 year of 3,700".
 std::string odds_of(const Teller& teller, double share) {
+  share = std::max(share, 1e-9);
   const bool seldom = share < kSeldomMissed;
   const double some = seldom        ? 1.0
                       : share < 1.0 ? std::min(99.0, std::round(100.0 * share))
@@ -61,13 +63,35 @@ std::string with_doubt(const Teller& teller, const ObjectiveEstimate& o) {
                     "; 입력값 범위를 반영하면 {} 미달", odds_of(teller, missed));
 }
 
+/// "violated in 8 years of 100"; an upper limit if no run had a violation.
+std::string violations_of(const Teller& teller, const ObjectiveEstimate& o) {
+  const double violated = 1.0 - o.met.value;
+  return violated >= 1e-9 ? teller.say("violated in {}", "{} 위반", odds_of(teller, violated))
+                          : teller.say("violated in less than {}", "위반은 {} 미만",
+                                       odds_of(teller, 1.0 - o.met.low));
+}
+
+SummaryLine missed_by_requests(const Teller& teller, const ObjectiveEstimate& o) {
+  const Wording& say = teller.say;
+  const double missed = 1.0 - o.met_counting_requests.value_or(o.met).value;
+  const std::string when = missed > 1.0 - teller.options.gate.value_or(kDefaultGate)
+                               ? say("in {}", "{}", odds_of(teller, missed))
+                               : say("on average", "평균");
+  return {{},
+          say("MISSED {}, as failed requests count unless the service sets serves_at_least",
+              "{} 미달: serves_at_least가 없으면 실패한 요청도 셉니다", when),
+          Tone::bad};
+}
+
 /// Without a label and a target.
 SummaryLine judged(const Teller& teller, const ObjectiveEstimate& o) {
   const Wording& say = teller.say;
-  const double missed = 1.0 - o.met.value;
+  const ObjectiveStatus status = status_of(o, teller.options.gate.value_or(kDefaultGate));
+  if (status == ObjectiveStatus::missed_by_requests) return missed_by_requests(teller, o);
+  const double missed = 1.0 - o.met_counting_requests.value_or(o.met).value;
   const std::optional<double> gate = teller.options.gate;
   const std::string doubt = with_doubt(teller, o);
-  if (fails_gate(o, gate.value_or(0.5))) {
+  if (status == ObjectiveStatus::missed) {
     const std::string allowed =
         gate ? say("; --check allows {:.10g}", "; --check 허용치 {:.10g}", 100.0 - 100.0 * *gate)
              : "";
@@ -79,13 +103,22 @@ SummaryLine judged(const Teller& teller, const ObjectiveEstimate& o) {
                 doubt,
             Tone::bad};
   }
-  if (!o.met_on_average.value_or(true)) {
+  if (status == ObjectiveStatus::missed_on_average) {
     const std::string when =
-        missed > 0 ? say(", though met in {}", "(단 {} 충족)", odds_of(teller, o.met.value)) : "";
+        missed > 0 ? say(", though met in {}", "(단 {} 충족)", odds_of(teller, 1.0 - missed)) : "";
     return {{}, say("MISSED on average", "평균 미달") + when + doubt, Tone::bad};
   }
+  if (is_recovery_objective(o.name)) {
+    const bool is_good = missed < kSeldomMissed && o.met.low >= 0.95 && doubt.empty();
+    return {{},
+            (missed < kSeldomMissed
+                 ? say("met, {}", "충족, {}", violations_of(teller, o))
+                 : say("mostly met, but {}", "대체로 충족, 단 {}", violations_of(teller, o))) +
+                doubt,
+            is_good ? Tone::good : Tone::warm};
+  }
   if (missed >= kSeldomMissed)
-    return {{}, say("met in {}", "{} 충족", odds_of(teller, o.met.value)) + doubt, Tone::warm};
+    return {{}, say("met in {}", "{} 충족", odds_of(teller, 1.0 - missed)) + doubt, Tone::warm};
   if (o.met.low < 0.95) {
     return {{},
             say("met, but in only {0}", "충족, 단 실행이 {1}회뿐",
@@ -100,17 +133,7 @@ SummaryLine judged(const Teller& teller, const ObjectiveEstimate& o) {
 SummaryLine line_of(const Teller& teller, const ObjectiveEstimate& o) {
   SummaryLine line = judged(teller, o);
   line.text = target_of(teller, o) + ": " + line.text;
-  const bool sheds =
-      o.name == "availability" && std::ranges::any_of(teller.services, [&](const auto* s) {
-        const bool concerned = o.of.empty() || o.of == s->name;
-        return concerned && sheds_load(*s) && s->request_availability &&
-               s->request_availability->value < o.target;
-      });
-  if (!sheds || line.tone == Tone::bad) return line;
-  return {{},
-          line.text + teller.say(", but only because shed load is not counted",
-                                 ", 단 거부한 요청을 세지 않은 결과"),
-          Tone::warm};
+  return line;
 }
 
 /// Which services miss an objective, and which meet all of theirs.
@@ -132,6 +155,14 @@ SummaryLines by_whom(const Teller& teller) {
   add(Tone::warm, teller.is_yearly() ? "met in most years by {}" : "met in most runs by {}",
       "대체로 충족: {}");
   add(Tone::good, "met by {}", "충족: {}");
+  const ObjectiveEstimate* riskiest = nullptr;  // of the RTOs that are called met
+  for (const ObjectiveEstimate& o : teller.estimates.objectives) {
+    if (!is_of_a_service(o) || o.name != "rto_s" || tones[o.of] == Tone::bad) continue;
+    if (riskiest == nullptr || o.met.value < riskiest->met.value) riskiest = &o;
+  }
+  if (riskiest != nullptr)
+    parts.push_back(teller.say("the RTO of {} is {}", "{} RTO: {}", riskiest->of,
+                               violations_of(teller, *riskiest)));
   return parts.empty() ? SummaryLines{} : SummaryLines{{{}, joined(parts, "; "), worst}};
 }
 

@@ -145,10 +145,12 @@ void OwnedLosses::count(Group& group, double t_s) {
     }
   }
   const Questions& asked = ledger_.questions;
-  if (asked.rpo_writes && lost > *asked.rpo_writes) {
+  // An array counts no writes; the loss of its data violates every recovery point objective.
+  const bool is_array_lost = data_losses > 0 && group.compiled->copies->lost == kNone<MeasureId>;
+  if (asked.rpo_writes && (is_array_lost || lost > *asked.rpo_writes))
     account_.violate(Objective::rpo_writes, owner, ledger_);
-  }
-  if (asked.rpo_s && reach_s > *asked.rpo_s) account_.violate(Objective::rpo_s, owner, ledger_);
+  if (asked.rpo_s && (is_array_lost || reach_s > *asked.rpo_s))
+    account_.violate(Objective::rpo_s, owner, ledger_);
 }
 
 void OwnedLosses::look(double t_s) {
