@@ -280,7 +280,7 @@ bool removes_setting(const Change& change) {
 void rotate_spreads(Node& node, std::size_t turn, bool is_spread = false) {
   if (is_spread && !node.items.empty()) {
     const auto first = static_cast<std::ptrdiff_t>(turn % node.items.size());
-    std::ranges::rotate(node.items, node.items.begin() + first);
+    std::rotate(node.items.begin(), node.items.begin() + first, node.items.end());
   }
   for (Node& item : node.items) rotate_spreads(item, turn);
   for (MapEntry& entry : node.entries)

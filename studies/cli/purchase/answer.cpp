@@ -93,9 +93,10 @@ std::vector<std::string> objectives_met(const Phrasing& p, const Candidate& desi
   }
   std::vector<std::string> others;
   for (const JudgedObjective& o : design.planned.objectives) {
-    if (!is_of_downtime(o) || !p.purchase.allowance_s)
+    if (!is_of_downtime(o) || !p.purchase.allowance_s) {
       others.push_back(p.measure(o.measure) + " (" + p.limit(o) +
                        (!o.mean && o.share_met() ? "; " + violations_text(p, o) : "") + ")");
+    }
   }
   if (!others.empty()) {
     sentences.push_back(

@@ -29,9 +29,10 @@ std::string target_of(const Teller& teller, const ObjectiveEstimate& o) {
     return say("{} of requests served", "요청 {} 처리", say.target(o.target));
   if (o.name == "rto_s")
     return say("Outages of at most {} (RTO)", "장애 1회 {} 이내(RTO)", say.time(o.target));
-  if (o.name == "rpo_s")
+  if (o.name == "rpo_s") {
     return say("Recovery point of at most {} (RPO)", "목표 복구 시점 {} 이내(RPO)",
                say.time(o.target));
+  }
   if (o.name == "experiments") return say("Experiments with {}", "{} 실험", o.of);
   return o.target == 0 ? say("No acknowledged write lost (RPO)", "승인된 쓰기 유실 없음(RPO)")
                        : say("Losses of at most {} writes (RPO)", "유실 1회 쓰기 {}건 이내(RPO)",
@@ -160,9 +161,10 @@ SummaryLines by_whom(const Teller& teller) {
     if (!is_of_a_service(o) || o.name != "rto_s" || tones[o.of] == Tone::bad) continue;
     if (riskiest == nullptr || o.met.value < riskiest->met.value) riskiest = &o;
   }
-  if (riskiest != nullptr)
+  if (riskiest != nullptr) {
     parts.push_back(teller.say("the RTO of {} is {}", "{} RTO: {}", riskiest->of,
                                violations_of(teller, *riskiest)));
+  }
   return parts.empty() ? SummaryLines{} : SummaryLines{{{}, joined(parts, "; "), worst}};
 }
 
