@@ -34,7 +34,7 @@ struct ReplicationPlan {
     bool degrades = false;  ///< synchronous, but for a time-out
     /// It counts as stale even while it streams, because it may lack the last writes.
     bool is_always_stale = false;
-    int rank = 0;                ///< of those who lack nothing, the least is promoted first
+    int rank = 0;                ///< among up-to-date replicas, the lowest rank is promoted first
     LawId lag = kNone<LawId>;    ///< the window of `unsent`
     LawId delay = kNone<LawId>;  ///< the window of `wire`
     LawId every{};               ///< of a periodic stream: from snapshot to snapshot
