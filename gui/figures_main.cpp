@@ -13,7 +13,8 @@
 #include "engine/base/json.hpp"
 #include "gui/charts/draw.hpp"
 #include "gui/charts/study_figures.hpp"
-#include "nines_version.hpp"
+#include "studies/study/continuity.hpp"
+#include "studies/version.hpp"
 
 namespace {
 
@@ -122,13 +123,12 @@ Json figures_of_run(const std::string& design) {
   const std::string bytes(std::istreambuf_iterator<char>(std::cin), {});
   Json figures = Json::array();
   add_charts(from_charted_bytes(bytes), design, figures);
-  return {{"version", NINES_VERSION}, {"figures", std::move(figures)}};
+  return {{"version", version()}, {"figures", std::move(figures)}};
 }
 
 Json figures_in(const std::string& path) {
   const Store store = Store::open(path, Store::Access::read);
-  const LoadedStudy loaded = load_study(store.texts());
-  if (!loaded.study) throw StoreError(path + ": its study no longer loads");
+  const LoadedStudy loaded = study_of(store);
   const Study& study = *loaded.study;
   CompiledDesigns designs(loaded);
   Json of_designs = Json::array();
@@ -158,7 +158,7 @@ Json figures_in(const std::string& path) {
     if (!bars.empty()) figures.push_back(figure(tornado_chart(bars, per), ""));
   }
   for (const Json& one : of_designs.elements()) figures.push_back(one);
-  return {{"version", NINES_VERSION}, {"figures", std::move(figures)}};
+  return {{"version", version()}, {"figures", std::move(figures)}};
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 #include "gui/look/icons.hpp"
 #include "gui/main_window.hpp"
 #include "gui/work/export.hpp"
-#include "nines_version.hpp"
+#include "studies/version.hpp"
 
 namespace {
 
@@ -67,7 +67,7 @@ int main(int argc, char** argv) {
     return 0;
   }
   if (parser.isSet(version)) {
-    std::printf("nines-gui %s, Qt %s\n", NINES_VERSION, qVersion());
+    std::printf("nines-gui %s, Qt %s\n", nines::version_with_commit().c_str(), qVersion());
     return 0;
   }
   if (parser.isSet(figures) != parser.isSet(charts)) {
@@ -100,7 +100,7 @@ int main(int argc, char** argv) {
   QApplication app(argc, argv);
   QApplication::setOrganizationName("nines");
   QApplication::setApplicationName("nines-gui");
-  QApplication::setApplicationVersion(NINES_VERSION);
+  QApplication::setApplicationVersion(QString::fromStdString(nines::version()));
   QApplication::setDesktopFileName("nines-gui");
   QApplication::setWindowIcon(QIcon(":/icons/nines.svg"));
   if (!QFontMetrics(QApplication::font()).inFontUcs4(0xAC00)) {

@@ -19,7 +19,7 @@
 #include "gui/look/phrases.hpp"
 #include "gui/look/words.hpp"
 #include "models/catalogue/catalogue.hpp"
-#include "nines_version.hpp"
+#include "studies/version.hpp"
 #include "topologies/document/document.hpp"
 
 namespace nines::gui {
@@ -65,15 +65,7 @@ MainWindow::MainWindow(const QString& settings_folder)
            : answer == QMessageBox::Discard ? Answer::discard
                                             : Answer::cancel;
   };
-  ask_to_overwrite = [this] {
-    QMessageBox box(
-        QMessageBox::Warning, tr("Changed by another program"),
-        tr("%1 has been changed by another program since it was opened. Saving replaces that.")
-            .arg(document_.name()),
-        QMessageBox::Save | QMessageBox::Cancel, this);
-    box.setDefaultButton(QMessageBox::Cancel);
-    return box.exec() == QMessageBox::Save;
-  };
+  ask_about_conflict = [this] { return show_conflict_dialog(); };
   ask_name = [this](const QString& title, const QString& before) {
     bool yes = false;
     const QString name =
@@ -92,6 +84,7 @@ MainWindow::MainWindow(const QString& settings_folder)
     show_outline();
     show_title();
   });
+  connect(&file_watcher_, &FileWatcher::touched, this, &MainWindow::check_file);
   connect(&found_, &Problems::changed, this, &MainWindow::show_problems);
   connect(&found_, &Problems::show_in_text, this, &MainWindow::show_problem);
   connect(&document_, &Document::path_changed, this, &MainWindow::show_title);
@@ -122,6 +115,8 @@ void MainWindow::fit_to_screen() {
 }
 
 MainWindow::~MainWindow() {
+  // A field signals its value when it loses the focus, which must happen while its page is whole.
+  if (focusWidget() != nullptr) focusWidget()->clearFocus();
   disconnect(&document_, nullptr, this, nullptr);
   disconnect(&found_, nullptr, this, nullptr);
   delete centralWidget();  // its pages refer to the document
@@ -186,6 +181,10 @@ void MainWindow::changeEvent(QEvent* event) {
     said_->clear();
     show_recent();
     scene_->set_theme(scene_->theme());  // it says what is wrong, too
+  }
+  // Network file systems do not report changes.
+  if (event->type() == QEvent::ActivationChange && isActiveWindow()) {
+    QTimer::singleShot(0, this, &MainWindow::check_file);
   }
   QMainWindow::changeEvent(event);
 }
@@ -278,7 +277,7 @@ void MainWindow::about() {
   QMessageBox::about(
       this, tr("About nines"),
       QStringLiteral("<h3>nines %1</h3><p>%2</p><p>Qt %3</p><p>%4</p>")
-          .arg(NINES_VERSION,
+          .arg(QString::fromStdString(version_with_commit()),
                tr("How many nines will it have? A simulator of high-availability "
                   "topologies."),
                qVersion(), tr("The front end is under the GPL 3, as Qt Charts is.")));

@@ -20,6 +20,7 @@
 #include "gui/compare/compare_page.hpp"
 #include "gui/document/document.hpp"
 #include "gui/document/editor.hpp"
+#include "gui/document/file_watcher.hpp"
 #include "gui/document/recovery.hpp"
 #include "gui/forms/brief_form.hpp"
 #include "gui/forms/property_sheet.hpp"
@@ -107,8 +108,9 @@ class MainWindow final : public QMainWindow {
   /// Asked before unsaved changes are lost. Tests answer in its place.
   enum class Answer : unsigned char { save, discard, cancel };
   std::function<Answer()> ask_about_changes;
-  /// Whether to save over a file that another program has changed.
-  std::function<bool()> ask_to_overwrite;
+  /// Asked when both the design and its file have changed. Tests answer in its place.
+  enum class Conflict : unsigned char { reload, save_as, overwrite, cancel };
+  std::function<Conflict()> ask_about_conflict;
   /// Asked for a name. Tests answer in its place.
   std::function<QString(const QString& title, const QString& before)> ask_name;
 
@@ -150,6 +152,10 @@ class MainWindow final : public QMainWindow {
   void note_recent(const QString& path);
   void refresh_theme();
   bool may_lose_changes();
+  void check_file();
+  bool resolve_conflict();
+  Conflict show_conflict_dialog();
+  void reload();
   void show_copy(const QString& yaml, const QString& name);
   void rename(const QString& name);
   void rename_to(const QString& name, const QString& by);
@@ -162,6 +168,8 @@ class MainWindow final : public QMainWindow {
   QSettings settings_;
   Document document_;
   Problems found_{document_};
+  FileWatcher file_watcher_{document_};
+  QByteArray asked_about_;  ///< fingerprint of the file when the user was last asked about it
   std::unique_ptr<Recovery> recovery_;
   Texts texts_;
   QTranslator translator_;

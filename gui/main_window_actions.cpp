@@ -291,12 +291,22 @@ void MainWindow::make_actions() {
       [this] { show_tray(Tray::structure); });
   add(
       "side-brief", "", K("Alt+0"), [] { return tr("Brie&f"); },
-      [this] { show_side(Side::brief); });
+      [this] {
+        show_side(Side::brief);
+        brief_->focus_first_field();
+      });
   add(
       "side-properties", "", K("Alt+5"), [] { return tr("P&roperties"); },
-      [this] { show_side(Side::properties); });
+      [this] {
+        show_side(Side::properties);
+        sheet_->tree()->setFocus();
+      });
   add(
-      "side-text", "", K("Alt+6"), [] { return tr("&Text"); }, [this] { show_side(Side::text); });
+      "side-text", "", K("Alt+6"), [] { return tr("&Text"); },
+      [this] {
+        show_side(Side::text);
+        editor_->setFocus();
+      });
 
   // Runs.
   add(
@@ -335,12 +345,15 @@ void MainWindow::make_actions() {
   add(
       "play", "", K("F10"), [] { return tr("P&lay or pause"); },
       [this] { playback_->playing() ? playback_->pause() : playback_->play(); });
+  // These two get their keys in `show_status`.
   add(
-      "step", "step", K("."), [] { return tr("On to the &next event"); },
-      [this] { playback_->step(); });
+      "step", "step", {}, [] { return tr("On to the &next event"); },
+      [this] {
+        if (!playback_->active()) show_tray(Tray::playback);
+        playback_->step();
+      });
   add(
-      "back", "back", K(","), [] { return tr("&Back by one event"); },
-      [this] { playback_->back(); });
+      "back", "back", {}, [] { return tr("&Back by one event"); }, [this] { playback_->back(); });
   add(
       "compare-this", "", K("Ctrl+Shift+K"), [] { return tr("Add to the &comparison"); },
       [this] {

@@ -1,6 +1,7 @@
 // Files in the main window: opened, saved, recovered, printed; and that nothing is lost on the way.
 #include <algorithm>
 
+#include <QApplication>
 #include <QCloseEvent>
 #include <QDir>
 #include <QFileInfo>
@@ -11,6 +12,7 @@
 #include <QPainter>
 #include <QPrintDialog>
 #include <QPrinter>
+#include <QPushButton>
 
 #include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
@@ -128,11 +130,64 @@ bool MainWindow::save() {
     actions_["save-as"]->trigger();
     return !document_.is_changed();
   }
-  if (document_.is_changed_outside() && !ask_to_overwrite()) return false;
-  return save_as(document_.path());
+  return document_.is_changed_outside() ? resolve_conflict() : save_as(document_.path());
+}
+
+/// Reloads a file that another program has changed, or asks if the design has changes of its own.
+void MainWindow::check_file() {
+  // The window is activated, and checks again, when a dialog closes.
+  if (QApplication::activeModalWidget() != nullptr || !document_.is_changed_outside()) return;
+  commit();
+  if (!document_.is_changed()) return reload();
+  if (isActiveWindow() && asked_about_ != document_.fingerprint()) resolve_conflict();
+}
+
+/// Returns whether the design was saved.
+bool MainWindow::resolve_conflict() {
+  asked_about_ = document_.fingerprint();
+  switch (ask_about_conflict()) {
+    case Conflict::reload:
+      reload();
+      return false;
+    case Conflict::save_as:
+      actions_["save-as"]->trigger();
+      return !document_.is_changed();
+    case Conflict::overwrite:
+      return save_as(document_.path());
+    case Conflict::cancel:
+      break;
+  }
+  return false;
+}
+
+MainWindow::Conflict MainWindow::show_conflict_dialog() {
+  QMessageBox box(
+      QMessageBox::Warning, tr("Changed by another program"),
+      tr("%1 has been changed by another program, and differs from the design in this window.")
+          .arg(document_.name()),
+      QMessageBox::Cancel, this);
+  box.setTextFormat(Qt::PlainText);
+  const std::map<QAbstractButton*, Conflict> choices{
+      {box.addButton(tr("Reload"), QMessageBox::AcceptRole), Conflict::reload},
+      {box.addButton(tr("Save as…"), QMessageBox::AcceptRole), Conflict::save_as},
+      {box.addButton(tr("Overwrite"), QMessageBox::DestructiveRole), Conflict::overwrite}};
+  box.setDefaultButton(QMessageBox::Cancel);
+  box.exec();
+  const auto chosen = choices.find(box.clickedButton());
+  return chosen == choices.end() ? Conflict::cancel : chosen->second;
+}
+
+void MainWindow::reload() {
+  try {
+    document_.reload();
+    say(tr("%1 was reloaded, because another program changed it.").arg(document_.name()));
+  } catch (const std::exception& error) {
+    say(told(error.what()));
+  }
 }
 
 bool MainWindow::save_as(const QString& path) {
+  commit();
   try {
     document_.save(path);
   } catch (const std::exception& error) {
@@ -176,9 +231,10 @@ bool MainWindow::offer_recoveries() {
                               QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore);
     if (answer == QMessageBox::Ignore) continue;
     if (answer == QMessageBox::Yes) {
-      document_.take(left.text, left.path, {});
+      document_.take(left.text, left.path, {}, left.based_on);
       recovery_->keep_now();
       Recovery::forget(left);
+      if (document_.is_changed_outside()) resolve_conflict();
       return true;
     }
     Recovery::forget(left);

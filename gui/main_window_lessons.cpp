@@ -41,6 +41,8 @@ void MainWindow::connect_lessons() {
     playback_->end();
     last_page_->show_progress(&lesson_->progress());
     front_->setCurrentWidget(last_page_);
+    last_page_->setFocus();
+    show_status();
   });
   connect(last_page_, &LastPage::back_asked, this, [this] { show_page(Page::design); });
   const auto end = [this] {

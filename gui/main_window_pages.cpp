@@ -123,6 +123,12 @@ void MainWindow::make_status_bar() {
 
 void MainWindow::show_status() {
   const bool is_drawing = front_->currentWidget() == outer_ && pages_->currentIndex() == 0;
+  // These keys have no modifier, and must not fire while a number is typed elsewhere.
+  for (const auto& [name, key] : {std::pair("step", "."), {"back", ","}}) {
+    const auto action = actions_.find(name);
+    if (action == actions_.end()) continue;
+    action->second->setShortcut(QKeySequence(is_drawing && playback_->active() ? key : ""));
+  }
   const auto count = static_cast<int>(found_.all().size());
   const QStringList words{count == 0 ? tr("No problems") : tr("Problems (%1)").arg(count),
                           tr("Outline"), tr("Playback"), tr("Structure")};
@@ -268,6 +274,7 @@ void MainWindow::connect_pages() {
   });
   connect(playback_, &PlaybackPanel::active_changed, this, [this](bool active) {
     show_outline();
+    show_status();
     next_step_->set_resting(active || presenting_);
     if (presenting_) active ? show_tray(Tray::playback) : close_tray();
   });

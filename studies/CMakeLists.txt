@@ -1,5 +1,10 @@
 # Many questions of a model, and the command line.
-configure_file(nines_version.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
+set(version_header ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
+set(write_version ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION}
+  -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
+execute_process(COMMAND ${write_version})  # for tools that read the sources before a build
+add_custom_target(nines_version COMMAND ${write_version} BYPRODUCTS ${version_header} VERBATIM)
+set_source_files_properties(version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp run/*.cpp store/*.cpp study/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
@@ -10,6 +15,8 @@ target_link_libraries(nines_rare_events PRIVATE nines_topologies)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_topologies PRIVATE SQLite::SQLite3
   nines_quick)
+add_dependencies(nines_studies nines_version)
+target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version.hpp
 if(MPI_CXX_FOUND)
   # The headers are not ours to keep free of warnings.
   target_compile_definitions(nines_studies PRIVATE NINES_WITH_MPI OMPI_SKIP_MPICXX)
@@ -34,7 +41,7 @@ install(EXPORT nines NAMESPACE nines:: FILE ninesTargets.cmake DESTINATION ${con
 include(CMakePackageConfigHelpers)
 configure_package_config_file(ninesConfig.cmake.in ninesConfig.cmake
   INSTALL_DESTINATION ${config})
-write_basic_package_version_file(ninesConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(ninesConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/ninesConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/ninesConfigVersion.cmake DESTINATION ${config} COMPONENT nines)
 

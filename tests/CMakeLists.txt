@@ -134,7 +134,8 @@ add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival
-  SOURCES studies/survival_test.cpp LIBRARIES nines_studies SQLite::SQLite3)
+  SOURCES studies/continuity_test.cpp studies/survival_test.cpp
+  LIBRARIES nines_studies SQLite::SQLite3)
 add_dependencies(survival_tests nines)
 # A Slurm of one machine, where its daemons are installed and may run.
 add_test(NAME slurm COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/slurm/slurm_test.sh $<TARGET_FILE:nines>
@@ -159,6 +160,10 @@ if(TARGET nines_python)
   set_tests_properties(notebooks PROPERTIES LABELS install TIMEOUT 600 COST 50)
 endif()
 
+add_test(NAME fit_against_r COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/reference/fit_test.py
+  $<TARGET_FILE:nines>)
+set_tests_properties(fit_against_r PROPERTIES LABELS install TIMEOUT 300)
+
 # Every command that the manual shows.
 add_test(NAME manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/manual/commands_test.py
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/studies ${PROJECT_BINARY_DIR}/gui)
@@ -179,14 +184,15 @@ if(NINES_GUI)
   # The window for the scripts of figures/varied.
   add_executable(nines_driven gui/driven.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
-  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/korean_test.cpp gui/lesson_test.cpp
+  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/file_on_disk_test.cpp
+    gui/keyboard_test.cpp gui/korean_test.cpp gui/lesson_test.cpp
     gui/look_test.cpp gui/main.cpp gui/meeting_test.cpp gui/plan_test.cpp gui/robust_test.cpp
     gui/run_test.cpp gui/shown_test.cpp)
   target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   # One process for each file of tests: a window takes longer to start than most of them to run.
   foreach(name Draw Running Play Teaching Robust Words Charts Program Korean Classroom Shown EventLoop
-      Look Meeting Planning)
+      Look Meeting Planning Keyboard FileOnDisk)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")

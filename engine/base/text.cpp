@@ -1,5 +1,6 @@
 #include "engine/base/text.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdint>
@@ -120,6 +121,23 @@ std::string in_quotes(std::string_view text) {
     out += c == '\n' ? 'n' : c == '\t' ? 't' : c;
   }
   return out + "\"";
+}
+
+std::string shell_word(std::string_view text) {
+  const bool plain = !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           static_cast<unsigned char>(c) >= 0x80 ||
+           std::string_view("_-.,:/=%+@").find(c) != std::string_view::npos;
+  });
+  if (plain) return std::string(text);
+  std::string word = "'";
+  for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return word + "'";
+}
+
+std::string shell_path(std::string_view path) {
+  const bool looks_like_option = path.starts_with('-') && path != "-";
+  return shell_word((looks_like_option ? "./" : "") + std::string(path));
 }
 
 TextFile read_text_file(const std::string& path, std::size_t most) {

@@ -20,6 +20,11 @@ void append_utf8(std::string& out, std::uint32_t character);
 /// In double quotes, as YAML and Graphviz read them.
 std::string in_quotes(std::string_view text);
 
+/// Returns the text as one word of a POSIX shell: in single quotes if it needs them.
+std::string shell_word(std::string_view text);
+/// Returns a path as an argument of a command. A path that begins with "-" gets "./" before it.
+std::string shell_path(std::string_view path);
+
 /// A file, or what comes through a pipe; "-" is standard input.
 struct TextFile {
   std::string text;

@@ -9,6 +9,16 @@
 #include <QUndoCommand>
 
 namespace nines::gui {
+namespace {
+
+/// Turns each \r\n into \n, and returns whether there was one.
+bool remove_carriage_returns(std::string& text) {
+  const std::size_t before = text.size();
+  for (std::size_t at = 0; (at = text.find("\r\n", at)) != std::string::npos;) text.erase(at, 1);
+  return text.size() != before;
+}
+
+}  // namespace
 
 /// A stretch of the text is replaced by another.
 class TextChange final : public QUndoCommand {
@@ -104,8 +114,7 @@ void Document::put(std::string text, const QString& path, const QString& name, b
   shown_ = std::make_shared<Topology>();
   stack_.clear();
   stack_.setClean();
-  windows_lines_ = text.find("\r\n") != std::string::npos;
-  for (std::size_t at = 0; (at = text.find("\r\n", at)) != std::string::npos;) text.erase(at, 1);
+  windows_lines_ = remove_carriage_returns(text);
   const bool as_read = read != nullptr && !windows_lines_;
   as_read ? show(std::move(*read)) : set_text(std::move(text));
   Q_EMIT path_changed();
@@ -120,8 +129,22 @@ void Document::open(const QString& path) {
   put(loaded.source.text(), whole, {}, false, &loaded);
 }
 
-void Document::take(const QString& text, const QString& path, const QString& name) {
+void Document::take(const QString& text, const QString& path, const QString& name,
+                    const QByteArray& based_on) {
   put(text.toStdString(), path, name, true);
+  on_disk_ = based_on;
+}
+
+void Document::reload() {
+  // Before the file is read, so that a change in between is noticed later.
+  const QByteArray now = fingerprint();
+  std::string read = load_topology_file(path_.toStdString()).source.text();
+  windows_lines_ = remove_carriage_returns(read);
+  if (read != text()) stack_.push(new TextChange(*this, tr("Reload"), text(), read, {}));
+  on_disk_ = now;
+  taken_ = false;
+  stack_.setClean();
+  Q_EMIT path_changed();
 }
 
 void Document::copy(const QString& text, const QString& name) {

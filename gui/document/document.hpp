@@ -27,12 +27,20 @@ class Document final : public QObject {
   void open(const QString& path);
   /// A text that came from elsewhere, as a recovery: it has no file, or this one, and counts as
   /// changed.
-  void take(const QString& text, const QString& path, const QString& name);
+  /// `based_on` is the `saved_fingerprint` that the text was made from.
+  void take(const QString& text, const QString& path, const QString& name,
+            const QByteArray& based_on = {});
   /// A copy of what stays as it is, as of the library: nothing is lost until somebody changes it.
   void copy(const QString& text, const QString& name);
   void save(const QString& path);
   /// Another program has changed its file since it was read or saved here.
   bool is_changed_outside() const;
+  /// Replaces the text with that of its file, as a step that can be undone. Throws like `open`.
+  void reload();
+  /// Returns a hash of the file as it is now; empty if there is no file.
+  QByteArray fingerprint() const;
+  /// Returns the hash that the file had when it was last read or saved here.
+  const QByteArray& saved_fingerprint() const { return on_disk_; }
 
   const std::string& text() const { return loaded_.source.text(); }
   const Loaded& loaded() const { return loaded_; }
@@ -77,7 +85,6 @@ class Document final : public QObject {
   void put(std::string text, const QString& path, const QString& name, bool taken,
            Loaded* read = nullptr);
   void show(Loaded loaded);
-  QByteArray fingerprint() const;  ///< of its file, as it is now; empty: it has none
   std::string directory() const;
 
   Loaded loaded_;
@@ -87,7 +94,7 @@ class Document final : public QObject {
   bool taken_ = false;
   bool windows_lines_ = false;  ///< the file ends its lines by \r\n
   QString path_;
-  QByteArray on_disk_;  ///< fingerprint of the file as it was read or saved
+  QByteArray on_disk_;
   QString name_;
   QUndoStack stack_;
 };

@@ -43,6 +43,7 @@ void Recovery::keep_now() {
   QSaveFile file(file_);
   if (!file.open(QIODevice::WriteOnly)) return;
   const QJsonObject what{{"path", document_.path()},
+                         {"based_on", QString::fromLatin1(document_.saved_fingerprint().toHex())},
                          {"text", QString::fromStdString(document_.text())}};
   file.write(QJsonDocument(what).toJson());
   file.commit();
@@ -60,7 +61,8 @@ std::vector<Recovery::Left> Recovery::left() const {
     const QJsonObject what = QJsonDocument::fromJson(file.readAll()).object();
     if (what.isEmpty()) continue;
     found.push_back({info.absoluteFilePath(), what["path"].toString(), what["text"].toString(),
-                     info.lastModified()});
+                     info.lastModified(),
+                     QByteArray::fromHex(what["based_on"].toString().toLatin1())});
   }
   return found;
 }

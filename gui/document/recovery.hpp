@@ -20,6 +20,7 @@ class Recovery final : public QObject {
     QString path;  ///< of the file that it was; empty: it had none
     QString text;
     QDateTime when;
+    QByteArray based_on;  ///< fingerprint of the file that was edited; empty: not known
   };
 
   /// Keeps what is not saved of the document in a folder, a moment after each change.

@@ -21,11 +21,15 @@ namespace {
 /// Shows the mean of a law, and while it is edited the law as it is written.
 class Field final : public QLineEdit {
  public:
-  Field(QString written, QString shown) : written_(std::move(written)), shown_(std::move(shown)) {
-    setText(shown_);
-    setCursorPosition(0);
-    setToolTip(written_);
+  Field(const QString& written, const QString& shown) {
+    set_value(written, shown);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  }
+
+  /// Takes the value of another field, unless the user is typing in this one.
+  void update_from(const Field& other) {
+    setPlaceholderText(other.placeholderText());
+    if (!isModified()) set_value(other.written_, other.shown_);
   }
 
  protected:
@@ -39,6 +43,16 @@ class Field final : public QLineEdit {
   }
 
  private:
+  void set_value(const QString& written, const QString& shown) {
+    written_ = written;
+    shown_ = shown;
+    setToolTip(written);
+    const QString& wanted = hasFocus() ? written : shown;
+    if (text() == wanted) return;  // keeps the selection
+    setText(wanted);
+    if (!hasFocus()) setCursorPosition(0);
+  }
+
   QString written_;
   QString shown_;
 };
@@ -48,6 +62,32 @@ class Choice final : public QComboBox {
  protected:
   void wheelEvent(QWheelEvent* event) override { event->ignore(); }
 };
+
+constexpr const char* kPathProperty = "path";
+
+/// Returns the widgets of a form, in the order in which they were added.
+QList<QWidget*> widgets_of(const QWidget& form) {
+  QList<QWidget*> all = form.findChildren<QWidget*>();
+  all.removeIf([&](const QWidget* widget) { return widget->window() != form.window(); });  // popups
+  return all;
+}
+
+/// Returns all that distinguishes the widgets of two forms, except the values in their fields.
+QStringList structure_of(const QWidget& form) {
+  QStringList structure;
+  for (const QWidget* widget : widgets_of(form)) {
+    structure << widget->objectName() << widget->accessibleName()
+              << widget->property(kPathProperty).toStringList()
+              << widget->property("checked").toString();
+    if (const auto* box = qobject_cast<const QComboBox*>(widget)) {
+      for (int i = 0; i < box->count(); ++i) structure << box->itemText(i);
+      structure << box->currentText();
+    } else if (qobject_cast<const QLineEdit*>(widget) == nullptr) {
+      structure << widget->property("text").toString();
+    }
+  }
+  return structure;
+}
 
 /// The first of these keys that a failure mode has.
 std::string key_among(const Settings& mode, std::initializer_list<const char*> keys) {
@@ -134,6 +174,9 @@ QWidget* BriefForm::make_field(const KeyPath& path, const QString& name, const Q
                                const QString& shown) {
   auto* field = new Field(written, shown.isEmpty() ? written : shown);
   field->setAccessibleName(name);
+  QStringList keys;
+  for (const std::string& key : path) keys << text(key);
+  field->setProperty(kPathProperty, keys);
   connect(field, &QLineEdit::editingFinished, this, [this, field, path] {
     if (!field->isModified()) return;
     field->setModified(false);
@@ -298,8 +341,6 @@ void BriefForm::add_component(std::size_t c, const WrittenAt& at) {
 void BriefForm::rebuild() {
   is_old_ = !isVisible();
   if (is_old_) return;
-  // One of its fields may be telling of its change just now.
-  if (QWidget* const before = takeWidget()) before->deleteLater();
   auto* form = new QWidget;
   grid_ = new QGridLayout(form);
   grid_->setContentsMargins(2 * kSpace, 2 * kSpace, 2 * kSpace, kSpace);
@@ -344,7 +385,49 @@ void BriefForm::rebuild() {
     });
   }
   grid_->setRowStretch(grid_->rowCount(), 1);
+  show_form(form);
+}
+
+/// Keeps the present widgets if only values differ. A change is written when its field loses the
+/// focus, so the user is by then typing in the next field, or pressing a button.
+void BriefForm::show_form(QWidget* form) {
+  if (widget() == nullptr || structure_of(*widget()) != structure_of(*form)) {
+    return replace_form(form);
+  }
+  const QList<QLineEdit*> fields = widget()->findChildren<QLineEdit*>();
+  const QList<QLineEdit*> newer = form->findChildren<QLineEdit*>();
+  for (qsizetype i = 0; i < fields.size(); ++i) {
+    static_cast<Field*>(fields[i])->update_from(*static_cast<Field*>(newer[i]));
+  }
+  delete form;
+}
+
+/// Moves the focus to the new form's widget of the same name, if the old form had it.
+void BriefForm::replace_form(QWidget* form) {
+  const auto name_of = [](const QWidget* w) { return w->objectName() + w->accessibleName(); };
+  const QWidget* const focused = window()->focusWidget();
+  const bool had_focus = widget() != nullptr && widget()->isAncestorOf(focused);
+  const QString focused_name = had_focus ? name_of(focused) : QString();
+  if (had_focus) setFocus();
+  // One of its fields may be emitting its change just now.
+  if (QWidget* const before = takeWidget()) before->deleteLater();
   setWidget(form);
+  QWidget* previous = this;
+  for (QWidget* const control : widgets_of(*form)) {
+    if ((control->focusPolicy() & Qt::TabFocus) == 0) continue;
+    setTabOrder(previous, control);
+    previous = control;
+    if (had_focus && name_of(control) == focused_name) control->setFocus(Qt::TabFocusReason);
+  }
+}
+
+void BriefForm::focus_first_field() {
+  setFocus();
+  if (widget() == nullptr) return;
+  const QList<QWidget*> all = widgets_of(*widget());
+  const auto first = std::ranges::find_if(
+      all, [](const QWidget* w) { return (w->focusPolicy() & Qt::TabFocus) != 0; });
+  if (first != all.end()) (*first)->setFocus(Qt::TabFocusReason);
 }
 
 }  // namespace nines::gui

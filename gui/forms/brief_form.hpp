@@ -16,6 +16,7 @@ class BriefForm final : public QScrollArea {
   void show_things(const QStringList& names);
   /// What is in an open field goes into the document.
   void commit();
+  void focus_first_field();
 
  Q_SIGNALS:
   void twin_asked();
@@ -27,6 +28,8 @@ class BriefForm final : public QScrollArea {
 
  private:
   void rebuild();
+  void show_form(QWidget* form);
+  void replace_form(QWidget* form);
   void add_title(const QString& title, const QString& note);
   void add_wide(QWidget* widget, int above);
   void add_labelled(const QString& label, QWidget* field);

@@ -79,6 +79,11 @@ Form form_of(const Topology& topology, const std::string& section, const QString
   return form;
 }
 
+bool nests(const Parameter& key) {
+  return key.type == Type::record || key.type == Type::table || key.type == Type::choice ||
+         key.type == Type::list;
+}
+
 QStringList names_for(const Parameter& key, const Document& document, const QStringList& things) {
   const Topology& topology = document.shown();
   const auto fits = [&](const char* kind) { return key.refers_to.find(kind) != std::string::npos; };

@@ -19,6 +19,9 @@ struct Form {
 /// with what all of them have.
 Form form_of(const Topology& topology, const std::string& section, const QStringList& names);
 
+/// Returns whether a key holds other keys or entries.
+bool nests(const Parameter& key);
+
 /// What a key may name: of the kinds that it refers to, and not the things themselves.
 QStringList names_for(const Parameter& key, const Document& document, const QStringList& things);
 

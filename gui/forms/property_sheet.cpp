@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include <QApplication>
-#include <QComboBox>
-#include <QCompleter>
 #include <QCoreApplication>
 #include <QHeaderView>
 #include <QInputDialog>
@@ -12,11 +10,11 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QSplitter>
-#include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
 #include "gui/charts/figures.hpp"
 #include "gui/forms/form.hpp"
+#include "gui/forms/value_delegate.hpp"
 #include "gui/look/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
@@ -28,12 +26,6 @@ namespace nines::gui {
 namespace {
 
 constexpr int kNumber = Qt::UserRole + 1;
-constexpr const char* kChosen = "chosen";
-
-bool nests(const Parameter& p) {
-  return p.type == Type::record || p.type == Type::table || p.type == Type::choice ||
-         p.type == Type::list;
-}
 
 bool is_law(const Parameter& p) { return p.type == Type::law || p.type == Type::mean; }
 
@@ -93,93 +85,6 @@ bool is_offered(const Parameter& p, const Record& record, const Settings* settin
 }
 
 }  // namespace
-
-/// Editors by the type of the value.
-class ValueDelegate final : public QStyledItemDelegate {
- public:
-  explicit ValueDelegate(PropertySheet& sheet) : QStyledItemDelegate(&sheet), sheet_(sheet) {}
-
-  QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem&,
-                        const QModelIndex& index) const override {
-    if (index.column() != 1) return nullptr;
-    const auto& at = sheet_.at(sheet_.tree_->itemFromIndex(index));
-    const Parameter* p = at.parameter;
-    if (p == nullptr || (nests(*p) && p->type != Type::choice)) return nullptr;
-    QStringList words;
-    if (p->type == Type::word) {
-      for (const std::string& word : p->words) words << text(word);
-    } else if (p->type == Type::truth) {
-      words << "true"
-            << "false";
-    } else if (p->type == Type::choice) {
-      for (const Parameter& choice : p->record->parameters) words << text(choice.key);
-    }
-    if (!words.isEmpty()) {
-      auto* box = new QComboBox(parent);
-      box->addItem(QString());
-      box->addItems(words);
-      box->setAccessibleName(text(p->key));
-      // Whoever only looks has chosen nothing.
-      QObject::connect(box, &QComboBox::activated, box, [this, box] {
-        box->setProperty(kChosen, true);
-        auto* self = const_cast<ValueDelegate*>(this);
-        Q_EMIT self->commitData(box);
-        Q_EMIT self->closeEditor(box);
-      });
-      return box;
-    }
-    auto* line = new QLineEdit(parent);
-    line->setAccessibleName(text(p->key));
-    line->setPlaceholderText(text(p->default_text));
-    QStringList offers;
-    if (is_law(*p) && p->type == Type::law) {
-      for (const LawForm& form : law_forms()) {
-        offers << QString::fromUtf8(form.example.data(), static_cast<int>(form.example.size()));
-      }
-    } else if (p->type == Type::names || p->type == Type::bundles) {
-      offers = names_for(*p, sheet_.document_, sheet_.things_);
-    }
-    if (!offers.isEmpty()) {
-      auto* completer = new QCompleter(offers, line);
-      completer->setCaseSensitivity(Qt::CaseInsensitive);
-      completer->setFilterMode(Qt::MatchContains);
-      line->setCompleter(completer);
-    }
-    return line;
-  }
-
-  void setEditorData(QWidget* editor, const QModelIndex& index) const override {
-    const QTreeWidgetItem* row = sheet_.tree_->itemFromIndex(index);
-    const QString value = sheet_.in_field(sheet_.at(row).path);
-    if (auto* box = qobject_cast<QComboBox*>(editor)) {
-      box->setCurrentText(box->findText(value) < 0 ? row->text(1) : value);
-    } else if (auto* line = qobject_cast<QLineEdit*>(editor)) {
-      line->setText(value);
-    }
-  }
-
-  void setModelData(QWidget* editor, QAbstractItemModel*, const QModelIndex& index) const override {
-    QTreeWidgetItem* row = sheet_.tree_->itemFromIndex(index);
-    const auto* box = qobject_cast<QComboBox*>(editor);
-    const auto* line = qobject_cast<QLineEdit*>(editor);
-    if (box != nullptr && !box->property(kChosen).toBool()) return;
-    // An empty field may stand for several values.
-    if (line != nullptr && line->text().isEmpty() && !line->isModified()) return;
-    const QString value = box != nullptr ? box->currentText() : line->text().trimmed();
-    const PropertySheet::At& at = sheet_.at(row);
-    if (at.parameter == nullptr) return;
-    // Later, and by its path: rows are made anew by every change.
-    QMetaObject::invokeMethod(
-        &sheet_,
-        [&sheet = sheet_, path = at.path, type = at.parameter->type, value] {
-          sheet.write(path, type, value);
-        },
-        Qt::QueuedConnection);
-  }
-
- private:
-  PropertySheet& sheet_;
-};
 
 PropertySheet::PropertySheet(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
@@ -255,19 +160,38 @@ void PropertySheet::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-/// By keyboard the value of a row is edited wherever in it one stands.
+/// By keyboard the value of a row is edited, whichever of its two cells is current.
 bool PropertySheet::eventFilter(QObject* watched, QEvent* event) {
-  if (watched == tree_ && event->type() == QEvent::KeyPress) {
-    const int key = static_cast<QKeyEvent*>(event)->key();
-    QTreeWidgetItem* row = tree_->currentItem();
-    const bool edits = key == Qt::Key_F2 || key == Qt::Key_Return || key == Qt::Key_Enter;
-    if (edits && row != nullptr && at(row).adds_to == nullptr &&
-        (row->flags() & Qt::ItemIsEditable) != 0) {
-      tree_->editItem(row, 1);
-      return true;
-    }
+  QTreeWidgetItem* const row = tree_->currentItem();
+  if (watched != tree_ || event->type() != QEvent::KeyPress || row == nullptr ||
+      (row->flags() & Qt::ItemIsEditable) == 0) {
+    return QWidget::eventFilter(watched, event);
   }
-  return QWidget::eventFilter(watched, event);
+  const auto& press = *static_cast<QKeyEvent*>(event);
+  const bool opens =
+      press.key() == Qt::Key_F2 || press.key() == Qt::Key_Return || press.key() == Qt::Key_Enter;
+  const bool types = !press.text().isEmpty() && press.text().front().isPrint();
+  if (opens || types) tree_->setCurrentItem(row, 1);
+  // Keys that an open editor ignores arrive here too.
+  if (opens && tree_->indexWidget(tree_->currentIndex()) == nullptr) tree_->editItem(row, 1);
+  return opens;
+}
+
+void PropertySheet::edit_adjacent(Direction direction) {
+  if (tree_->currentItem() == nullptr) return;
+  const bool forward = direction == Direction::next;
+  QTreeWidgetItemIterator row(tree_->currentItem());
+  do {
+    forward ? ++row : --row;
+  } while (*row != nullptr && ((*row)->flags() & Qt::ItemIsEditable) == 0);
+  if (*row == nullptr) {
+    tree_->setFocus();
+    focusNextPrevChild(forward);
+    return;
+  }
+  tree_->setCurrentItem(*row, 1);
+  tree_->scrollToItem(*row);
+  tree_->editItem(*row, 1);
 }
 
 void PropertySheet::commit() {

@@ -48,6 +48,9 @@ class PropertySheet final : public QWidget {
   };
   friend class ValueDelegate;
 
+  enum class Direction : unsigned char { next, previous };
+  /// Opens the editor of the nearest row that has one; past the last row, leaves the tree.
+  void edit_adjacent(Direction direction);
   void rebuild();
   void retranslate();
   void add_rows(QTreeWidgetItem* parent, const Record& record, const KeyPath& path,

@@ -68,6 +68,13 @@ ExerciseBox::ExerciseBox() {
   connect(figure_, &QLineEdit::returnPressed, check_, &QPushButton::click);
   connect(hint_, &QPushButton::clicked, this, &ExerciseBox::hint_asked);
   connect(solution_, &QPushButton::clicked, this, &ExerciseBox::solution_asked);
+  for (QPushButton* const button : {hint_, check_}) {
+    connect(button, &QPushButton::clicked, this, &ExerciseBox::focus_answer);
+  }
+}
+
+void ExerciseBox::focus_answer() {
+  if (figure_->isVisibleTo(window())) figure_->setFocus();
 }
 
 void ExerciseBox::show_exercise(const LessonStep& step, const Attempt& attempt,

@@ -15,6 +15,8 @@ class ExerciseBox final : public QWidget {
   ExerciseBox();
   /// `marking`: of what the canvas or the field has now; null: that is not checked.
   void show_exercise(const LessonStep& step, const Attempt& attempt, const Marking* marking);
+  /// Gives the keyboard focus to the answer field, if the exercise has one.
+  void focus_answer();
   void set_checking(bool checking);
   std::string typed() const { return figure_->text().trimmed().toStdString(); }
   void set_typed(const std::string& typed) { figure_->setText(QString::fromStdString(typed)); }

@@ -20,6 +20,7 @@ LastPage::LastPage() {
   name_ = new QLineEdit;
   name_->setObjectName("pupil");
   label->setBuddy(name_);
+  setFocusProxy(name_);
   said_ = new Caption(TypeSize::note, Weight::usual, &Theme::faint);
   said_->setWordWrap(true);
   QPushButton* const hand_in = make_button(ButtonRole::main, "hand-in");

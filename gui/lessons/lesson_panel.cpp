@@ -111,6 +111,7 @@ void LessonPanel::go_to(std::size_t step) {
   exercise_->set_typed(attempt.typed);
   show_step();
   Q_EMIT step_begins();
+  exercise_->focus_answer();
 }
 
 /// The text of the step, its hints so far and, once the step is done, its explanation.

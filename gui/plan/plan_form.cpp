@@ -98,6 +98,10 @@ void PlanForm::add_factor(const Variable& variable) {
   row->addWidget(remove);
   column->addLayout(row);
   factors_->addWidget(widget);
+  // New widgets come last in the window's tab order. These belong just before `adding_`.
+  setTabOrder(adding_, values);
+  setTabOrder(values, remove);
+  setTabOrder(remove, adding_);
   rows_.push_back({variable, widget, values});
   connect(values, &QLineEdit::textEdited, this, &PlanForm::edited);
   connect(remove, &QPushButton::clicked, this, [this, widget] {

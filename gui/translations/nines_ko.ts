@@ -1788,6 +1788,10 @@
 <context>
     <name>nines::gui::Document</name>
     <message>
+        <source>Reload</source>
+        <translation>다시 불러오기</translation>
+    </message>
+    <message>
         <source>untitled</source>
         <translation>제목 없음</translation>
     </message>
@@ -2098,8 +2102,24 @@
         <translation>다른 프로그램이 바꾼 파일</translation>
     </message>
     <message>
-        <source>%1 has been changed by another program since it was opened. Saving replaces that.</source>
-        <translation>%1 파일을 연 뒤에 다른 프로그램이 바꾸었습니다. 저장하면 그 내용을 덮어씁니다.</translation>
+        <source>%1 has been changed by another program, and differs from the design in this window.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 이 창의 설계와 내용이 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>다시 불러오기</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>다른 이름으로 저장…</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>덮어쓰기</translation>
+    </message>
+    <message>
+        <source>%1 was reloaded, because another program changed it.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 다시 불러왔습니다.</translation>
     </message>
     <message>
         <source>Unsaved changes</source>

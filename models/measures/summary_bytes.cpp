@@ -16,7 +16,7 @@ void check_layout(std::uint64_t layout) {
 
 struct Writer {
   ByteWriter& to;
-  std::uint64_t layout = kSummaryLayout;
+  std::uint64_t layout = kSummaryLayout;  ///< read by the `fields` of each record
   void operator()(const std::uint64_t& value) const { to.count(value); }
   void operator()(const std::uint32_t& value) const { to.count(value); }
   void operator()(const double& value) const { to.number(value); }
@@ -41,10 +41,6 @@ struct Writer {
       to.count(step >= 0 ? static_cast<std::uint64_t>(step) << 1U
                          : (static_cast<std::uint64_t>(-step) << 1U) | 1U);
       last = number;
-      if (layout == 1) {
-        to.count(bin.count);
-        continue;
-      }
       to.count(bin.count << 1U | (bin.only > 0 ? 1U : 0U));
       if (bin.only > 0) to.small_number(bin.only);
     }
@@ -183,20 +179,11 @@ void RunsSummary::merge(const RunsSummary& other) {
   outcomes.insert(outcomes.end(), other.outcomes.begin(), other.outcomes.end());
 }
 
-std::string to_bytes(const RunsSummary& summary, std::uint64_t layout) {
+std::string to_bytes(const RunsSummary& summary) {
   ByteWriter bytes;
-  bytes.count(layout);
-  Writer{bytes, layout}(summary);
+  bytes.count(kSummaryLayout);
+  Writer{bytes}(summary);
   return bytes.take();
-}
-
-bool says_the_same(std::string_view bytes, const RunsSummary& summary) {
-  const std::uint64_t layout = ByteReader(bytes).count();
-  check_layout(layout);
-  if (to_bytes(summary, layout) == bytes) return true;
-  RunsSummary earlier = summary;  // releases that did not count misses by service
-  for (ServiceSummary& service : earlier.services) service.figures.erase(kMissedRuns);
-  return to_bytes(earlier, layout) == bytes;
 }
 
 RunsSummary from_bytes(std::string_view bytes) {

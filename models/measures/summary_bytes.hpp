@@ -16,12 +16,9 @@ namespace nines {
 /// were no figures by key.
 inline constexpr std::uint64_t kSummaryLayout = 3;
 /// All of a summary. Response laws are named by their numbers alone: see `LawsInUse`.
-std::string to_bytes(const RunsSummary& summary, std::uint64_t layout = kSummaryLayout);
+std::string to_bytes(const RunsSummary& summary);
 /// The same summary. Throws std::runtime_error if the bytes are none of `to_bytes`.
 RunsSummary from_bytes(std::string_view bytes);
-
-/// Whether bytes, perhaps of an earlier release, say of the same runs what a summary says.
-bool says_the_same(std::string_view bytes, const RunsSummary& summary);
 
 /// The response laws that summaries have named so far, so that each is told once.
 class LawsInUse {

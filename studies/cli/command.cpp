@@ -86,11 +86,15 @@ std::vector<std::string> words_for_parser(int argc, char** argv) {
   return words;
 }
 
-/// Whole numbers are decimal: the library would read 010 as eight, and 0x10 as sixteen.
-CLI::Option* decimal(CLI::Option* option) {
+/// Accepts decimal numbers, and hexadecimal ones after 0x. CLI11 alone would read 010 as eight.
+CLI::Option* without_octal(CLI::Option* option) {
   const auto plain = [](std::string& word) -> std::string {
     const std::size_t sign = word.starts_with('-') || word.starts_with('+') ? 1 : 0;
     const std::string digits = word.substr(sign);
+    const bool is_hexadecimal =
+        (digits.starts_with("0x") || digits.starts_with("0X")) && digits.size() > 2 &&
+        digits.find_first_not_of("0123456789abcdefABCDEF", 2) == std::string::npos;
+    if (is_hexadecimal) return {};
     if (digits.empty() || digits.find_first_not_of("0123456789") != std::string::npos) {
       return "\"" + word + "\" is no decimal number; expected digits alone, such as 16";
     }
@@ -186,15 +190,15 @@ Option Command::option(const std::string& name, std::vector<std::string>& values
 }
 
 Option Command::option(const std::string& name, int& value, const std::string& help) {
-  return Option(decimal(app_->add_option(name, value, help)));
+  return Option(without_octal(app_->add_option(name, value, help)));
 }
 
 Option Command::option(const std::string& name, unsigned& value, const std::string& help) {
-  return Option(decimal(app_->add_option(name, value, help)));
+  return Option(without_octal(app_->add_option(name, value, help)));
 }
 
 Option Command::option(const std::string& name, std::uint64_t& value, const std::string& help) {
-  return Option(decimal(app_->add_option(name, value, help)));
+  return Option(without_octal(app_->add_option(name, value, help)));
 }
 
 Option Command::option(const std::string& name, const std::function<void(const std::string&)>& take,

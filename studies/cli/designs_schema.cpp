@@ -36,6 +36,7 @@ std::string export_schema() {
                         {"complete", kTruth},
                         {"runs", kWhole}}),
              {{"problem", kText},
+              {"simulator", kText},
               {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}});
   const Json required = {{"seed", kWhole},
                          {"confidence", kNumber},

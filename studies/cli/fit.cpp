@@ -31,8 +31,8 @@ std::string range(const Estimate& e) {
 }
 
 /// What a reader should know of the law that is recommended.
-std::string remarks(const Recommended& taken, std::size_t running, double of_ended_s,
-                    const Paint& paint) {
+std::string remarks(const Recommended& taken, bool of_repairs, std::size_t running,
+                    double of_ended_s, const Paint& paint) {
   std::string out;
   const auto remark = [&](const std::string& text) { out += "  " + paint.faint(text) + "\n"; };
   const double mean_s = taken.law->mean_s.value;
@@ -51,7 +51,10 @@ std::string remarks(const Recommended& taken, std::size_t running, double of_end
                     "the law",
                     written(taken.longest_s)));
   }
-  if (running > 0) {
+  if (running > 0 && of_repairs) {
+    remark(fmt::format("without the incidents that are still open, the mean would be {}",
+                       written(of_ended_s)));
+  } else if (running > 0 && mean_s > of_ended_s) {
     remark(fmt::format("those that ended alone would say {}: {:.1f} times as many failures",
                        written(of_ended_s), mean_s / of_ended_s));
   }
@@ -70,6 +73,8 @@ std::string laws_text(const std::string& title, std::string_view key,
   std::string out = fmt::format("\n  {}   {} times", paint.bold(title), lives.size());
   if (ended < lives.size())
     out += fmt::format(", {} ended, {} not yet", ended, lives.size() - ended);
+  const auto late = std::ranges::count_if(lives, [](const Lifetime& l) { return l.entry_s > 0; });
+  if (late > 0) out += fmt::format(", {} with delayed entry", late);
   out += "\n";
   for (const LawFit& fit : fits) {
     std::string form;
@@ -84,7 +89,8 @@ std::string laws_text(const std::string& title, std::string_view key,
                                         : fmt::format("AIC {:+.1f}", fit.aic - fits[0].aic)));
   }
   out += fmt::format("\n  write  {}\n", paint.good(fmt::format("{}: {}", key, taken.law->text)));
-  return out + remarks(taken, lives.size() - ended, of_ended_s / static_cast<double>(ended), paint);
+  return out + remarks(taken, key == kRepairs, lives.size() - ended,
+                       of_ended_s / static_cast<double>(ended), paint);
 }
 
 /// The laws of all groups; those with fewer than two failures have none.
@@ -150,7 +156,9 @@ int fit(const FitOptions& options) {
   }
   laws.check();
   if (!options.svg.empty()) write_output(options.svg, survival_picture(laws.curves));
-  write_output("-", fmt::format("{}   {}\n", options.file, table.read_as) + laws.text);
+  std::string head = fmt::format("{}   {}\n", options.file, table.read_as);
+  if (!table.unused.empty()) head += fmt::format("  not used: {}\n", fmt::join(table.unused, ", "));
+  write_output("-", head + laws.text);
   return kDone;
 }
 
@@ -167,14 +175,21 @@ void add_fit(Command& program) {
   command.option("--time", options->columns.time, "Column with the times (found by its name)");
   command.option("--status", options->columns.status,
                  "Column that says failed or running (found by its name)");
+  command.option("--entry", options->columns.entry,
+                 "Column with the age or date at which observation began (found by its name)");
+  command
+      .option("--periods", options->columns.periods,
+              "What lies between columns such as from and to (by its length)")
+      .one_of({"outages", "lifetimes"});
   command.option("--by", options->columns.by,
                  "Column with groups, each of which gets its own laws");
-  command.option("--until", options->columns.until,
-                 "Date on which what was not removed still ran (the last one of the table)");
+  command.option(
+      "--until", options->columns.until,
+      "Date on which observation ended, for rows without an end (the last of the table)");
   command.option("--repair", options->columns.repair,
                  "Column with the times to repair (found by its name)");
   command.option("--failed", options->columns.failed,
-                 "Words of the status that mean a failure, such as scrapped,returned");
+                 "Words of the status that mean a failure or a closed incident: scrapped,returned");
   command.option("--unit", options->columns.unit,
                  "Unit of times that have none: h, d, min; of one column: repair=h");
   command.option("--decimal", options->columns.decimal, "Decimal mark of the numbers")

@@ -308,6 +308,9 @@ std::string report_html(const ReportParts& parts, const std::string& first_page)
   out += "<h2 id=\"made\">How it was made</h2>\n";
   out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n", version(),
                      escaped(parts.machine), topology.input_hash);
+  if (const std::string others = parts.answer.other_simulators(); !others.empty()) {
+    out += fmt::format("<p class=\"sub\">simulated by nines {}</p>\n", escaped(others));
+  }
   if (!parts.commands.empty())
     out += "<pre>" + escaped(joined(parts.commands, "\n")) + "\n</pre>\n";
   const auto text_of = [&](const std::string& what, const std::string& text) {

@@ -13,6 +13,7 @@
 #include "studies/cli/options.hpp"
 #include "studies/cli/output.hpp"
 #include "studies/cli/report.hpp"
+#include "studies/study/replay.hpp"
 
 namespace nines::cli {
 namespace {
@@ -31,7 +32,7 @@ int main_of(int argc, char** argv) {
   CommandLine line("nines",
                    "nines simulates highly available topologies: how many nines, how long and how "
                    "often down, and what takes it down.",
-                   "nines " + version());
+                   "nines " + version_with_commit());
   Command program = line.program();
   program.require_command();
   program.footer(
@@ -67,6 +68,9 @@ int main_of(int argc, char** argv) {
   } catch (const UsageError& error) {
     say("nines: {}\n", error.what());
     return kWrongUsage;
+  } catch (const ReplayInterrupted& error) {
+    say("nines: {}; no result has changed\n", error.what());
+    return interrupted_exit_code();
   } catch (const std::invalid_argument& error) {
     say("nines: {}\n", error.what());
     return kBadInput;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "engine/base/text.hpp"
 #include "studies/cli/heap.hpp"
 #include "studies/cli/output.hpp"
 #include "studies/cli/text.hpp"
@@ -30,10 +31,7 @@ std::string typed_command() {
   std::string out = "nines";
   std::string word;
   for (bool first = true; std::getline(file, word, '\0'); first = false) {
-    if (first) continue;
-    const bool plain =
-        !word.empty() && word.find_first_of(" \t\n'\"\\$`*?[]{}()<>|&;#~") == std::string::npos;
-    out += plain ? " " + word : " '" + word + "'";
+    if (!first) out += " " + shell_word(word);
   }
   return out;
 }

@@ -1,6 +1,5 @@
 // nines plan: the cheapest design of a study that meets its objectives.
 #include <array>
-#include <cstdio>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -12,7 +11,9 @@
 #include "studies/cli/progress.hpp"
 #include "studies/cli/purchase/purchase_html.hpp"
 #include "studies/cli/ranks.hpp"
+#include "studies/cli/stores.hpp"
 #include "studies/cli/studies.hpp"
+#include "studies/study/continuity.hpp"
 #include "studies/study/plan_store.hpp"
 #include "studies/study/runner.hpp"
 
@@ -31,9 +32,6 @@ struct PlanOptions {
   bool plain = false;
   Look look;
 };
-
-/// Simulates the blocks that a leader asks for.
-using PlanRunner = std::function<void(Leader&, const LoadedStudy&, CompiledDesigns&)>;
 
 void check_report(const PlanOptions& options, const LoadedStudy& loaded) {
   namespace fs = std::filesystem;
@@ -69,7 +67,7 @@ void say_that_it_stopped(const PlanOptions& options, const PlanResult& result, b
   say("What is done is in {}. To go on, give the same command again.\n", options.store);
 }
 
-int plan_by(const PlanOptions& options, const PlanRunner& run) {
+int plan_by(const PlanOptions& options, const BlockRunner& run) {
   std::optional<LoadedStudy> loaded = load_study_or_say(options.study);
   if (!loaded || !loaded->study) return kBadInput;
   Study& study = *loaded->study;
@@ -91,6 +89,10 @@ int plan_by(const PlanOptions& options, const PlanRunner& run) {
   } else {
     take_time_to_stop();
     Store store = store_of_plan(options.store, *loaded);
+    const auto archive = restart_designs_that_differ(store, *loaded, designs,
+                                                     replay_options(options.threads, status));
+    status.clear();
+    if (archive) say_restarted(*archive);
     StoredPlan stored(leader, designs, store);
     run(stored, *loaded, designs);
   }
@@ -116,69 +118,6 @@ int plan_by(const PlanOptions& options, const PlanRunner& run) {
   }
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   return result.chosen ? kDone : kAnswerIsNo;
-}
-
-int plan_on_threads(const PlanOptions& options) {
-  return plan_by(options, [&](Leader& leader, const LoadedStudy&, CompiledDesigns& designs) {
-    run_on_threads(leader, designs, options.threads, interrupted());
-  });
-}
-
-/// A failure while other ranks wait for this one ends all of them.
-void or_end_all(const MpiRanks& ranks, const std::function<void()>& work) {
-  try {
-    work();
-  } catch (const std::exception& error) {
-    say("nines: rank {}: {}\n", ranks.rank(), error.what());
-    std::fflush(stderr);
-    ranks.abort(kCouldNotFinish);
-  }
-}
-
-int follow_plan(const MpiRanks& ranks) {
-  or_end_all(ranks, [&] {
-    const std::string told = ranks.shared({});
-    if (told.empty()) return;  // rank 0 has said why
-    const LoadedStudy loaded = unpacked_study(told);
-    CompiledDesigns designs(loaded);
-    designs.judge_as_plan();
-    ranks.follow(designs, interrupted());
-  });
-  return kDone;
-}
-
-/// The other ranks simulate the plan. Rank 0 alone defends the answer, on its threads.
-int lead_plan(const PlanOptions& options, const MpiRanks& ranks) {
-  bool has_told = false;
-  const auto send_home = [&] {
-    if (!has_told) ranks.shared({});
-  };
-  try {
-    const int code =
-        plan_by(options, [&](Leader& leader, const LoadedStudy& loaded, CompiledDesigns&) {
-          ranks.shared(packed_study(loaded));
-          has_told = true;
-          or_end_all(ranks, [&] { ranks.lead(leader, interrupted()); });
-        });
-    send_home();
-    return code;
-  } catch (...) {
-    send_home();
-    throw;
-  }
-}
-
-int plan(const PlanOptions& options) {
-  if (!on_ranks()) return plan_on_threads(options);
-  if (!knows_ranks()) {
-    throw std::runtime_error(
-        "started as one of several ranks, but this nines was built without MPI");
-  }
-  const MpiRanks ranks;
-  if (ranks.size() == 1) return plan_on_threads(options);
-  if (options.threads != 0) throw UsageError("--threads: every rank is one thread");
-  take_time_to_stop();
-  return ranks.rank() == 0 ? lead_plan(options, ranks) : follow_plan(ranks);
 }
 
 }  // namespace
@@ -209,7 +148,8 @@ void add_plan(Command& program) {
   add_time_limit(command);
   command.action([options] {
     options->command = typed_command();
-    return plan(*options);
+    return with_block_runner(options->threads,
+                             [&](const BlockRunner& run) { return plan_by(*options, run); });
   });
 }
 

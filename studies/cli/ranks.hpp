@@ -1,17 +1,17 @@
-// What MPI ranks are told of the study or the plan that they simulate.
+// Runs a study or a plan on threads, or on MPI ranks if nines was started by mpirun or srun.
 #pragma once
 
-#include <string>
+#include <functional>
 
-#include "studies/study/study.hpp"
+#include "studies/study/runner.hpp"
 
 namespace nines::cli {
 
-/// What rank 0 tells the other ranks: the texts of the study, and the release of nines.
-std::string packed_study(const LoadedStudy& loaded);
+/// Simulates the blocks that a leader asks for. Returns false if it was interrupted.
+using BlockRunner = std::function<bool(Leader&, const LoadedStudy&, CompiledDesigns&)>;
 
-/// The study that rank 0 has told. Throws std::runtime_error if the release differs, or the study
-/// does not load.
-LoadedStudy unpacked_study(const std::string& told);
+/// Calls `command`, which may use the runner once, and returns its exit code. Under MPI only rank 0
+/// does so; the other ranks simulate for it, after a check that all simulate alike.
+int with_block_runner(unsigned threads, const std::function<int(const BlockRunner&)>& command);
 
 }  // namespace nines::cli

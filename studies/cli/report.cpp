@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/json.hpp"
-#include "nines_version.hpp"
 #include "studies/data_loss.hpp"
 #include "studies/figures.hpp"
 #include "studies/measures.hpp"
@@ -223,8 +222,6 @@ void add_pauses(Json& service, const SingleFailures& failures) {
         {{"component", pause.part}, {"length_s", pause.length_s}, {"until", name_of(pause.until)}});
   }
 }
-
-std::string version() { return NINES_VERSION; }
 
 Json json_head(const char* command, const Topology& topology, const Row& before) {
   Row head{{{"schema_version", 1}, {"command", command}}};

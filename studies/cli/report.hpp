@@ -8,6 +8,7 @@
 #include "studies/figures.hpp"
 #include "studies/input_doubt.hpp"
 #include "studies/objectives.hpp"
+#include "studies/version.hpp"
 #include "topologies/structure/structure.hpp"
 
 namespace nines::cli {
@@ -64,7 +65,5 @@ std::string plan_schema();
 std::string export_schema();
 std::string trace_schema();
 std::string sources_schema();
-
-std::string version();
 
 }  // namespace nines::cli

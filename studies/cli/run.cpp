@@ -359,7 +359,7 @@ void add_run(Command& program) {
   add_topology(command, options->file, options->what_if);
   command
       .option("--runs", options->runs,
-              "Number of simulated runs (10000, or more where the downtime is then known)")
+              "Number of simulated runs (default: as needed, often about 10000)")
       .between(std::uint64_t{1}, kMostRuns);
   command.option("--horizon", options->horizon, "Length of each run (1y)");
   command.option("--seed", options->seed, "Seed of the random numbers (1)");

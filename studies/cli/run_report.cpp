@@ -46,7 +46,7 @@ std::string run_report_html(const LoadedStudy& study, const Report& report,
   const bool complete = outcome.stopped_by != StoppedBy::interrupt;
   StudyAnswer answer{{}, complete};
   answer.designs.push_back(
-      {0, outcome.summary.runs, {}, complete, outcome.stopped_by, report.estimates, {}});
+      {0, outcome.summary.runs, {}, {}, complete, outcome.stopped_by, report.estimates, {}});
   ReportParts parts{study, answer, {}, {}, this_machine(), summary};
   if (!command.empty()) parts.commands = {command};
   if (drawing != nullptr) {

@@ -119,6 +119,7 @@ const std::map<std::string_view, const char*> kWords{
     {"point_availability", "Availability at moments of a run"},
     {"probability", "Probability, from 0 to 1"},
     {"problem", "Why the design does not work; absent: it works"},
+    {"simulator", "Releases of nines that simulated the design; absent: this one alone"},
     {"reason", "Of a warning: undersampled, not_sampled or disagreement"},
     {"residual",
      "How far the solution is from solving its equations, in probability of down states"},

@@ -6,6 +6,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
 #include "engine/solve/combine.hpp"
 #include "engine/solve/explore.hpp"
 #include "studies/campaign.hpp"
@@ -536,10 +537,10 @@ int solve_file(const SolveOptions& options) {
   } catch (const TooManyStates& error) {
     throw std::runtime_error(
         fmt::format("solve: {}, which is the limit (--most-states). Use: nines run {}",
-                    error.what(), options.file));
+                    error.what(), shell_path(options.file)));
   } catch (const TooManyCombinations& error) {
     throw std::runtime_error(
-        fmt::format("solve: {}. Use: nines run {}", error.what(), options.file));
+        fmt::format("solve: {}. Use: nines run {}", error.what(), shell_path(options.file)));
   } catch (const Interrupted&) {
     say("interrupted: nothing is known yet\n");
     return interrupted_exit_code();

@@ -278,6 +278,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyAnswer& answer) {
     one["complete"] = design.complete;
     one["runs"] = design.runs;
     if (!design.problem.empty()) one["problem"] = design.problem;
+    if (!design.other_simulator.empty()) one["simulator"] = design.other_simulator;
     one["stopped_by"] = !design.complete || !design.problem.empty() ? Json(nullptr)
                         : design.stopped_by == StoppedBy::precision ? Json("precision")
                                                                     : Json("runs");
@@ -332,6 +333,12 @@ std::string study_head(const LoadedStudy& loaded, const StudyAnswer& answer, con
       least->runs == most->runs ? grouped(most->runs)
                                 : grouped(least->runs) + " to " + grouped(most->runs),
       span(study.campaign.horizon_s), study.campaign.seed, 100.0 * study.campaign.confidence));
+  if (const std::string others = answer.other_simulators(); !others.empty()) {
+    const bool are_all =
+        std::ranges::none_of(working, [](const auto* d) { return d->other_simulator.empty(); });
+    out += fmt::format("  {} results were simulated by nines {}.\n\n", are_all ? "These" : "Some",
+                       others);
+  }
   if (!study.campaign.precision) return out;
   const auto short_of = static_cast<std::uint64_t>(std::ranges::count_if(
       working, [](const auto* d) { return d->stopped_by != StoppedBy::precision; }));

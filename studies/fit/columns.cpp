@@ -23,7 +23,7 @@ bool is_figures(std::string_view text) { return is_time(text) || instants_of(tex
 bool is_asked_for(std::string_view name, const TableColumns& asked) {
   const std::string word = folded(name);
   if (word.empty()) return false;
-  for (const std::string& one : {asked.time, asked.status, asked.by, asked.repair}) {
+  for (const std::string& one : {asked.time, asked.status, asked.by, asked.repair, asked.entry}) {
     if (folded(one) == word) return true;
   }
   return false;
@@ -106,10 +106,12 @@ void judge(const CellTable& table, const std::vector<std::size_t>& sample, Table
     column.sample.push_back(number.value_or(0.0));
     column.numbers_rows = column.numbers_rows && number &&
                           *number - column.sample[0] == static_cast<double>(r - sample[0]);
+    Instants& instants = column.sample_dates.emplace_back();
     if (is_nothing(text)) continue;
     ++column.filled;
     different.insert(text);
-    const Instants instants = is_length(column, text) ? Instants{} : instants_of(text);
+    if (!is_length(column, text)) instants = instants_of(text);
+    if (column.planned_work.empty() && mentions_planned_work(text)) column.planned_work = text;
     const Said said = said_by(text);
     column.times += is_time(text) ? 1 : 0;
     column.dates += instants.any() ? 1 : 0;
@@ -128,18 +130,6 @@ void judge(const CellTable& table, const std::vector<std::size_t>& sample, Table
 }
 
 }  // namespace
-
-std::string shell_word(std::string_view text) {
-  const bool plain = !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           static_cast<unsigned char>(c) >= 0x80 ||
-           std::string_view("_-.,:/=%+@").find(c) != std::string_view::npos;
-  });
-  if (plain) return std::string(text);
-  std::string word = "'";
-  for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return word + "'";
-}
 
 std::optional<std::size_t> heading_row(const CellTable& table, const TableColumns& asked) {
   std::optional<std::size_t> best;

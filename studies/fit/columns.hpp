@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/fit/dates.hpp"
 #include "topologies/language/table.hpp"
 #include "topologies/language/table_times.hpp"
 
@@ -21,10 +22,9 @@ struct TableColumns {
   std::string unit = {};     ///< of times that have none: "h", or "age=d,repair=h"
   std::string decimal = {};  ///< "." or ","
   std::string dates = {};    ///< "dmy", "mdy" or "ymd"
+  std::string entry = {};    ///< column with the age or date at which observation began; "none"
+  std::string periods = {};  ///< "outages" or "lifetimes": what lies between a begin and an end
 };
-
-/// A value as a shell takes it: in quotes if it needs them.
-std::string shell_word(std::string_view text);
 
 struct TableColumn {
   std::string name;
@@ -41,9 +41,11 @@ struct TableColumn {
   std::size_t dates_with_time = 0;  ///< of the dates
   std::size_t different = 0;
   bool both_answers = false;
-  bool numbers_rows = false;   ///< 1, 2, 3, …
-  std::string unknown_word;    ///< the first that is neither an answer nor known
-  std::vector<double> sample;  ///< of numbers; 0 where there is none
+  bool numbers_rows = false;           ///< 1, 2, 3, …
+  std::string unknown_word;            ///< the first that is neither an answer nor known
+  std::vector<double> sample;          ///< of numbers; 0 where there is none
+  std::vector<Instants> sample_dates;  ///< of the same rows
+  std::string planned_work;            ///< the first cell that speaks of planned work
 
   bool has_times() const { return filled > 0 && 2 * times >= filled && 2 * dates < filled; }
   bool has_dates() const { return filled > 0 && 2 * dates >= filled; }

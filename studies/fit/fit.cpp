@@ -34,6 +34,8 @@ struct Observed {
   double squared_logs = 0.0;
   std::vector<Times> all;
   std::vector<Times> running;
+  std::vector<Times> entries;  ///< ages above 0 at which observation began
+  double entries_s = 0.0;      ///< their sum
 };
 
 /// Equal times are taken together and, of many, those that are nearly equal: so near that the
@@ -62,10 +64,12 @@ std::vector<Observed::Times> together(std::vector<double> times_s) {
 
 Observed observed(const std::vector<Lifetime>& lives) {
   Observed all;
-  std::vector<double> times_s, running_s;
+  std::vector<double> times_s, running_s, entries_s;
   for (const Lifetime& life : lives) {
     all.sum_s += life.time_s;
     times_s.push_back(life.time_s);
+    all.entries_s += life.entry_s;
+    if (life.entry_s > 0) entries_s.push_back(life.entry_s);
     if (!life.ended) {
       running_s.push_back(life.time_s);
       continue;
@@ -78,6 +82,7 @@ Observed observed(const std::vector<Lifetime>& lives) {
   }
   all.all = together(std::move(times_s));
   all.running = together(std::move(running_s));
+  all.entries = together(std::move(entries_s));
   return all;
 }
 
@@ -100,36 +105,49 @@ double log_normal_tail(double z) {
   return -0.5 * z * z - std::log(z * std::sqrt(2.0 * M_PI));
 }
 
+/// log P(X > x) of a gamma X with scale 1; far out by the first terms of its asymptotic series
+/// (Abramowitz and Stegun, 6.5.32).
+double log_gamma_tail(double shape, double x) {
+  const double tail = boost::math::gamma_q(shape, x, InDoubles());
+  if (tail > 1e-300) return std::log(tail);
+  return (shape - 1.0) * std::log(x) - x - std::lgamma(shape) + std::log1p((shape - 1.0) / x);
+}
+
+/// Returns the sum of `log_survival` over times.
+double sum_over(const std::vector<Observed::Times>& all, const auto& log_survival) {
+  double sum = 0.0;
+  for (const Observed::Times& times : all) sum += times.count * log_survival(times);
+  return sum;
+}
+
 double weibull_scale(double mean, double shape) { return mean / std::tgamma(1.0 + 1.0 / shape); }
 double lognormal_median(double mean, double sigma) { return mean * std::exp(-0.5 * sigma * sigma); }
 
 const Family kFamilies[] = {
     {"exponential", nullptr,
      [](const Observed& lives, double mean, double) {
-       return -lives.ended * std::log(mean) - lives.sum_s / mean;
+       return -lives.ended * std::log(mean) - (lives.sum_s - lives.entries_s) / mean;
      },
      [](double mean, double) { return exponential(mean); }},
     {"weibull", "shape",
      [](const Observed& lives, double mean, double shape) {
        const double log_scale = std::log(weibull_scale(mean, shape));
-       double sum =
-           lives.ended * (std::log(shape) - shape * log_scale) + (shape - 1.0) * lives.logs;
-       for (const Observed::Times& times : lives.all) {
-         sum -= times.count * std::exp(shape * (times.log_time - log_scale));
-       }
-       return sum;
+       const auto log_survival = [&](const Observed::Times& at) {
+         return -std::exp(shape * (at.log_time - log_scale));
+       };
+       return lives.ended * (std::log(shape) - shape * log_scale) + (shape - 1.0) * lives.logs +
+              sum_over(lives.all, log_survival) - sum_over(lives.entries, log_survival);
      },
      [](double mean, double shape) { return weibull(shape, weibull_scale(mean, shape)); }},
     {"gamma", "shape",
      [](const Observed& lives, double mean, double shape) {
        const double scale = mean / shape;
-       double sum = (shape - 1.0) * lives.logs - lives.ended_s / scale -
-                    lives.ended * (shape * std::log(scale) + std::lgamma(shape));
-       for (const Observed::Times& times : lives.running) {
-         sum +=
-             times.count * log_of(boost::math::gamma_q(shape, times.time_s / scale, InDoubles()));
-       }
-       return sum;
+       const auto log_survival = [&](const Observed::Times& at) {
+         return log_gamma_tail(shape, at.time_s / scale);
+       };
+       return (shape - 1.0) * lives.logs - lives.ended_s / scale -
+              lives.ended * (shape * std::log(scale) + std::lgamma(shape)) +
+              sum_over(lives.running, log_survival) - sum_over(lives.entries, log_survival);
      },
      [](double mean, double shape) { return gamma_law(shape, mean / shape); }},
     {"lognormal", "sigma",
@@ -137,12 +155,12 @@ const Family kFamilies[] = {
        const double middle = std::log(lognormal_median(mean, sigma));
        const double squares =
            lives.squared_logs - 2.0 * middle * lives.logs + middle * middle * lives.ended;
-       double sum = -0.5 * squares / (sigma * sigma) - lives.logs -
-                    lives.ended * std::log(sigma * std::sqrt(2.0 * M_PI));
-       for (const Observed::Times& times : lives.running) {
-         sum += times.count * log_normal_tail((times.log_time - middle) / sigma);
-       }
-       return sum;
+       const auto log_survival = [&](const Observed::Times& at) {
+         return log_normal_tail((at.log_time - middle) / sigma);
+       };
+       return -0.5 * squares / (sigma * sigma) - lives.logs -
+              lives.ended * std::log(sigma * std::sqrt(2.0 * M_PI)) +
+              sum_over(lives.running, log_survival) - sum_over(lives.entries, log_survival);
      },
      [](double mean, double sigma) { return lognormal(lognormal_median(mean, sigma), sigma); }}};
 
@@ -154,9 +172,8 @@ class Fit {
  public:
   Fit(const Family& family, const Observed& lives) : family_(family), lives_(lives) {
     // The exponential mean is their quotient; no other is further off than this.
-    const double usual = std::log(lives.sum_s / lives.ended);
-    least_ = usual - 5.0;
-    most_ = usual + 12.0;
+    least_ = std::log((lives.sum_s - lives.entries_s) / lives.ended) - 5.0;
+    most_ = std::log(lives.sum_s / lives.ended) + 12.0;
   }
 
   LawFit best(double confidence) const {
@@ -259,6 +276,7 @@ void check(const std::vector<Lifetime>& lives) {
   }
   for (const Lifetime& life : lives) {
     if (!(life.time_s > 0)) throw std::invalid_argument("a time is not above 0");
+    if (!(life.entry_s < life.time_s)) throw std::invalid_argument("a time is not after its entry");
   }
 }
 
@@ -306,7 +324,7 @@ Recommended recommended_among(const std::vector<LawFit>& fits, const std::string
   double sum_s = 0.0;
   double ended = 0.0;
   for (const Lifetime& life : lives) {
-    sum_s += life.time_s;
+    sum_s += life.time_s - life.entry_s;
     ended += life.ended ? 1.0 : 0.0;
     result.longest_s = std::max(result.longest_s, life.time_s);
   }
@@ -328,10 +346,15 @@ std::vector<std::pair<double, double>> survival_of(std::vector<Lifetime> lives) 
     return a.time_s != b.time_s ? a.time_s < b.time_s : a.ended > b.ended;
   });
   std::vector<std::pair<double, double>> curve;
+  std::vector<double> entries_s;
+  for (const Lifetime& life : lives) entries_s.push_back(life.entry_s);
+  std::ranges::sort(entries_s);
+  std::size_t entered = 0;
   double left = 1.0;
   for (std::size_t i = 0; i < lives.size(); ++i) {
     if (!lives[i].ended) continue;
-    left *= 1.0 - 1.0 / static_cast<double>(lives.size() - i);
+    while (entered < lives.size() && entries_s[entered] < lives[i].time_s) ++entered;
+    left *= 1.0 - 1.0 / static_cast<double>(entered - i);
     if (!curve.empty() && curve.back().first == lives[i].time_s) {
       curve.back().second = left;
     } else {

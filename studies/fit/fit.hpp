@@ -12,7 +12,8 @@ namespace nines {
 
 struct Lifetime {
   double time_s = 0.0;
-  bool ended = true;  ///< false: it was still running then, or was taken away
+  bool ended = true;     ///< false: it was still running then, or was taken away
+  double entry_s = 0.0;  ///< age at which observation began (left truncation); less than `time_s`
 };
 
 struct LawFit {
@@ -28,7 +29,9 @@ struct LawFit {
   std::string text;
 };
 
-/// Laws by maximum likelihood, the best first; intervals are those of the profile likelihood.
+/// Laws by maximum likelihood, the best first; intervals are those of the profile likelihood. The
+/// likelihood of a life is conditional on its survival to `entry_s` (Klein and Moeschberger,
+/// "Survival Analysis", 2003, section 3.5).
 /// Throws std::invalid_argument with fewer than two lives that ended, or a time that is not above
 /// 0.
 std::vector<LawFit> fit_laws(const std::vector<Lifetime>& lives, double confidence);

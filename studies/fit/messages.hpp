@@ -18,6 +18,11 @@ struct CellsToTell {
   void add(Place place, const Source& source);
 };
 
+/// Faulty cells, by their fault.
+struct CellFaults {
+  CellsToTell without_time, zeros, no_times, other_marks, no_dates, backwards;
+};
+
 class TableMessages {
  public:
   explicit TableMessages(const Source& source) : source_(source) {}

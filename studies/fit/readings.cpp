@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "engine/base/text.hpp"
 #include "topologies/language/words.hpp"
 
 namespace nines {
@@ -125,6 +126,13 @@ double CellReadings::unit_of(const CellsBelow& column, Unit of, DecimalMark mark
   return kDayOfUnit_s;
 }
 
+double CellReadings::unit_of_entry(const CellsBelow& column, DecimalMark mark,
+                                   std::string_view below, std::optional<double> unit_of_life_s) {
+  const bool has_own = unit_in_name(below.empty() ? std::string_view(column.name) : below).size_s ||
+                       folded(asked_.unit).find(folded(column.name) + "=") != std::string::npos;
+  return unit_of_life_s && !has_own ? *unit_of_life_s : unit_of(column, Unit::of_life, mark, below);
+}
+
 DateOrder CellReadings::date_order(const std::vector<const CellsBelow*>& columns) {
   for (std::size_t i = 0; i < kDateOrders; ++i) {
     if (asked_.dates == kOrderNames[i]) return static_cast<DateOrder>(i);
@@ -179,13 +187,13 @@ CellReadings::Ended CellReadings::asked_words(const CellsBelow& column) {
   while (!rest.empty()) {
     const std::string_view one = rest.substr(0, rest.find(','));
     rest.remove_prefix(std::min(one.size() + 1, rest.size()));
-    words.insert(folded(one));
+    words.insert(status_word(one));
   }
   Ended ended;
   bool some = false;
   for (const TableCell& cell : column.cells) {
     if (ended.count(cell.text) > 0) continue;
-    const bool failed = words.count(folded(cell.text)) > 0;
+    const bool failed = words.count(status_word(cell.text)) > 0;
     ended.emplace(cell.text, failed);
     some = some || failed;
   }
@@ -205,7 +213,7 @@ CellReadings::Ended CellReadings::words_for_failed(const CellsBelow& column) {
   Texts texts;
   std::set<std::string> words;
   for (const TableCell& cell : column.cells) {
-    if (texts.emplace(cell.text, cell).second) words.insert(folded(cell.text));
+    if (texts.emplace(cell.text, cell).second) words.insert(status_word(cell.text));
   }
   const bool turned = asks_whether_it_runs(words_of(column.name));
   const auto said_here = [&](const TableCell& cell) {

@@ -34,6 +34,10 @@ class CellReadings {
   /// In seconds. `below` is a unit that stands in the first row below the heading.
   double unit_of(const CellsBelow& column, Unit of, DecimalMark mark, std::string_view below);
 
+  /// Ages at entry that name no unit have that of the lifetimes, if those are numbers too.
+  double unit_of_entry(const CellsBelow& column, DecimalMark mark, std::string_view below,
+                       std::optional<double> unit_of_life_s);
+
   /// By which no life ends before it begins, if it is between two.
   DateOrder date_order(const std::vector<const CellsBelow*>& columns);
 

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
 #include <string_view>
 
 #include <fmt/format.h>
 
+#include "engine/base/text.hpp"
 #include "studies/fit/vocabulary.hpp"
 #include "topologies/language/words.hpp"
 
@@ -59,6 +61,25 @@ bool names_a_moment(const std::vector<std::string>& words) {
          rank_as(Role::removed, words) > 0 || rank_as(Role::restored, words) > 0;
 }
 
+/// Returns the median time between two columns of dates, by the order of day and month that makes
+/// each period shortest.
+std::optional<double> median_period_s(const TableColumn& begin, const TableColumn& end) {
+  std::vector<double> periods_s;
+  for (std::size_t row = 0; row < begin.sample_dates.size(); ++row) {
+    std::optional<double> shortest_s;
+    for (std::size_t order = 0; order < kDateOrders; ++order) {
+      const auto& from = begin.sample_dates[row].by_order[order];
+      const auto& to = end.sample_dates[row].by_order[order];
+      if (from && to && *to >= *from)
+        shortest_s = std::min(*to - *from, shortest_s.value_or(*to - *from));
+    }
+    if (shortest_s) periods_s.push_back(*shortest_s);
+  }
+  if (periods_s.empty()) return std::nullopt;
+  std::ranges::sort(periods_s);
+  return periods_s[periods_s.size() / 2];
+}
+
 /// "--time age_days"; a name without a unit needs that, too.
 std::string time_option(const TableColumn& c) {
   return fmt::format("--time {}{}", shell_word(c.name),
@@ -75,6 +96,7 @@ class RoleFinder {
     roles_.life = called(asked_.time);
     roles_.repair = called(asked_.repair);
     roles_.by = called(asked_.by);
+    find_entry();
     if (!diagnostics_.empty()) return roles_;
     find_dates(has_outages());
     find_clocks();
@@ -83,11 +105,13 @@ class RoleFinder {
       find_life(has_outages());
       if (refuse_bounds()) return roles_;
     }
-    if (roles_.life) {
+    check_entry();
+    if (roles_.has_lives()) {
       const auto counts = plainest(Role::count, [](const TableColumn& c) { return c.has_times(); });
       if (!counts.empty()) roles_.count = counts[0];
     }
-    if (roles_.life || (roles_.begun && !roles_.outages)) find_status();
+    if (roles_.has_lives()) find_status();
+    find_incident_state();
     if (!roles_.life && !roles_.repair && !roles_.begun && !(roles_.failed && roles_.restored)) {
       tell_missing();
     }
@@ -99,6 +123,7 @@ class RoleFinder {
 
   /// Some other column than that of the repairs says so.
   bool has_outages() const {
+    if (!asked_.periods.empty()) return asked_.periods == "outages";
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       if (i != roles_.repair && is_about_outages(columns_[i].words)) return true;
     }
@@ -124,7 +149,7 @@ class RoleFinder {
 
   bool is_taken(std::size_t i) const {
     return i == roles_.life || i == roles_.repair || i == roles_.by || i == roles_.count ||
-           is_clock_of_date(i);
+           i == roles_.entry || is_clock_of_date(i);
   }
 
   /// The columns that name a role most plainly, and whose cells fit it.
@@ -156,9 +181,19 @@ class RoleFinder {
     roles_.removed = plainly(Role::removed);
     roles_.restored = plainly(Role::restored);
     if (roles_.restored && roles_.restored == roles_.failed) roles_.failed.reset();
-    if (!roles_.begun && (outages || roles_.restored)) {
+    if (asked_.periods == "outages") {
+      if (!roles_.failed) roles_.failed = roles_.begun;
+      roles_.begun.reset();
+    } else if (asked_.periods.empty() && !outages && !roles_.life && !roles_.repair &&
+               !roles_.begun && !roles_.removed && !roles_.restored) {
+      // "failed" and "end" bound an outage; "from" and "to" may bound anything.
+      outages = roles_.failed ? !first(Role::begun) || first(Role::begun) == roles_.failed
+                              : look_like_outages(first(Role::begun), first(Role::removed));
+    }
+    if (!roles_.begun && (outages || roles_.restored) && asked_.periods != "lifetimes") {
       // From when it was down until it worked again.
       if (!roles_.failed) roles_.failed = first(Role::begun);
+      if (!roles_.failed && roles_.restored) roles_.failed = date_called_time();
       if (!roles_.restored) roles_.restored = first(Role::removed);
       if (roles_.failed == roles_.restored) roles_.restored.reset();
       roles_.outages = roles_.failed && roles_.restored;
@@ -168,6 +203,37 @@ class RoleFinder {
     if (!roles_.failed && !roles_.removed) roles_.removed = first(Role::removed);
     if (roles_.removed == roles_.begun) roles_.removed.reset();
     if (roles_.begun && !roles_.failed && !roles_.removed) roles_.begun.reset();
+  }
+
+  /// Returns the column "Time" that stands beside "Recovery time" in the problems of Zabbix.
+  Index date_called_time() const {
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      if (columns_[i].has_dates() && subject_of(columns_[i].words).empty()) return i;
+    }
+    return std::nullopt;
+  }
+
+  /// Decides by their length whether periods without a telling name are outages, and warns where
+  /// the other reading is possible.
+  bool look_like_outages(Index begin, Index end) {
+    constexpr double kLongestOutage_s = 2 * 86400.0;
+    constexpr double kSureLifetime_s = 30 * 86400.0;
+    if (!begin || !end || begin == end) return false;
+    const auto says_who_runs = [](const TableColumn& c) {
+      return c.different > 1 && c.said + c.answers == c.filled &&
+             rank_as(Role::status, c.words) > 0 && !says_incident_is_over({}, c.words.back());
+    };
+    const auto median_s = median_period_s(columns_[*begin], columns_[*end]);
+    if (!median_s || *median_s >= kSureLifetime_s) return false;
+    const bool are_outages = *median_s < kLongestOutage_s && !roles_.entry &&
+                             std::ranges::none_of(columns_, says_who_runs);
+    diagnostics_.warn(columns_[*begin].heading.place,
+                      fmt::format("the periods from '{}' to '{}' are read as {}",
+                                  columns_[*begin].name, columns_[*end].name,
+                                  are_outages ? "outages, because they are short" : "lifetimes"),
+                      are_outages ? "add --periods lifetimes if they are times to failure"
+                                  : "add --periods outages if they are times to repair");
+    return are_outages;
   }
 
   /// "start date, start time, end date, end time": each date has the time that is about the same,
@@ -196,6 +262,60 @@ class RoleFinder {
       // "date, start time, end time": the one date is that of both.
       const bool shared = names_a_moment(words) && !names_a_moment(columns_[date].words);
       if (!length && !shared) roles_.clock_of.emplace(date, next);
+    }
+  }
+
+  // Delayed entry --------------------------------------------------------------------------------
+
+  /// "none" says that there is no such column, unless one has that name.
+  bool says_none(const std::string& option) const {
+    return folded(option) == "none" &&
+           std::ranges::none_of(columns_, [](const auto& c) { return folded(c.name) == "none"; });
+  }
+
+  void find_entry() {
+    if (says_none(asked_.entry)) return;
+    const auto found = plainest(Role::entry, [](const TableColumn& c) {
+      return (may_be_times(c) && !c.numbers_rows) || c.has_dates();
+    });
+    roles_.entry = !asked_.entry.empty() ? called(asked_.entry)
+                   : found.empty()       ? Index()
+                                         : found[0];
+    if (!roles_.entry) return;
+    const TableColumn& entry = columns_[*roles_.entry];
+    const bool has_begin = !plainest(Role::begun, std::mem_fn(&TableColumn::has_dates)).empty();
+    // 45000 is a date to a spreadsheet, but without a date of installation it can only be an age.
+    roles_.entry_is_date = entry.has_dates() && (has_begin || entry.times < entry.dates);
+    // Without another date that begins a period, a date of entry is itself the begin.
+    if (roles_.entry_is_date && !has_begin && asked_.entry.empty()) roles_.entry.reset();
+  }
+
+  /// Drops a column of entry that cannot be used, and warns of columns that may be one.
+  void check_entry() {
+    if (roles_.entry) {
+      const TableColumn& c = columns_[*roles_.entry];
+      if (roles_.has_lives() && (!roles_.entry_is_date || roles_.begun)) return;
+      roles_.entry.reset();
+      if (asked_.entry.empty()) return;
+      diagnostics_.add(
+          c.heading.place, fmt::format("'{}' cannot be used as the begin of observation", c.name),
+          "the table needs lifetimes and, for a date of entry, a date of installation");
+      return;
+    }
+    if (!roles_.life || says_none(asked_.entry)) return;
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      const TableColumn& c = columns_[i];
+      const bool is_number = may_be_times(c) && !c.numbers_rows && !has_clocks(c);
+      const bool may_be_entry = rank_as(Role::entry, c.words) > 0
+                                    ? !c.numbers_rows
+                                    : is_number && rank_as(Role::begun, c.words) >= kVague;
+      if (is_taken(i) || !may_be_entry) continue;
+      diagnostics_.warn(c.heading.place,
+                        fmt::format("'{}' may say when observation began, and is not used", c.name),
+                        is_number
+                            ? fmt::format("add --entry {} if it is the age then, or --entry none",
+                                          shell_word(c.name))
+                            : "write a column entry with the age then, or add --entry none");
     }
   }
 
@@ -248,7 +368,9 @@ class RoleFinder {
     const std::size_t best = lives[0];
     const bool vague = rank(best) >= kVague;
     if (vague && (outages || roles_.outages)) {
-      if (!roles_.repair) roles_.repair = best;
+      const bool dates_are_exact = roles_.outages && columns_[*roles_.restored].dates_with_time > 0;
+      const bool names_unit = unit_in_name(columns_[best].name).size_s.has_value();
+      if (!roles_.repair && (names_unit || !dates_are_exact)) roles_.repair = best;
       return;
     }
     const bool plain_dates = roles_.begun && (roles_.failed || roles_.removed) &&
@@ -275,7 +397,9 @@ class RoleFinder {
                      fmt::format("'{}' and '{}' {}", from.name, to.name,
                                  of_day ? "have no dates of their own" : "are numbers, no dates"),
                      of_day ? "write each with its date, such as 2024-03-01 23:30"
-                            : "write a column with their difference, such as age_days");
+                            : fmt::format("add --entry {} {} if they are ages; else write a column "
+                                          "with their difference, such as age_days",
+                                          shell_word(from.name), time_option(to)));
     return true;
   }
 
@@ -332,9 +456,7 @@ class RoleFinder {
   }
 
   void find_status() {
-    const bool called_none = std::any_of(columns_.begin(), columns_.end(),
-                                         [](const auto& c) { return folded(c.name) == "none"; });
-    if (folded(asked_.status) == "none" && !called_none) return;
+    if (says_none(asked_.status)) return;
     if (!asked_.status.empty()) {
       roles_.status = called(asked_.status);
       return;
@@ -349,6 +471,26 @@ class RoleFinder {
       const TableColumn& c = columns_[i];
       if (is_taken(i) || i == roles_.status || c.filled == 0 || c.has_dates()) continue;
       if (roles_.status ? tell_second(c) : ask_whether(c)) return;
+    }
+  }
+
+  /// Beside lifetimes, a status is about failures; only a column such as "repaired" is about
+  /// repairs.
+  void find_incident_state() {
+    if (!roles_.repair && !(roles_.failed && roles_.restored)) return;
+    if (!roles_.has_lives() && !asked_.status.empty()) {
+      if (!says_none(asked_.status)) roles_.incident_state = called(asked_.status);
+      return;
+    }
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      const TableColumn& c = columns_[i];
+      if (is_taken(i) || i == roles_.status || c.filled == 0 || c.has_dates()) continue;
+      if (!names_incident_state(c.words) || c.different > kMostWordsOfStatus) continue;
+      if (roles_.has_lives() && rank_as(Role::restored, c.words) == 0) continue;
+      // "event" may also be a description.
+      if (!c.has_answers() && rank_as(Role::status, c.words) == 2) continue;
+      roles_.incident_state = i;
+      return;
     }
   }
 

@@ -8,9 +8,9 @@
 
 #include "engine/base/text.hpp"
 #include "studies/fit/messages.hpp"
-#include "studies/fit/readings.hpp"
-#include "studies/fit/roles.hpp"
+#include "studies/fit/periods.hpp"
 #include "studies/fit/rows.hpp"
+#include "studies/fit/usage.hpp"
 #include "topologies/language/words.hpp"
 
 namespace nines {
@@ -26,7 +26,7 @@ class LifetimeReader {
  public:
   LifetimeReader(const std::string& path, std::string text, const TableColumns& asked)
       : other_file_(what_else(text)),
-        table_{Source(path, as_utf8(std::move(text))), {}, {}, {}},
+        table_{Source(path, as_utf8(std::move(text))), {}, {}, {}, {}},
         asked_(asked),
         cells_(table_.source.text(), comma_by(asked.decimal)),
         messages_(table_.source),
@@ -68,19 +68,40 @@ class LifetimeReader {
   }
 
   void tell_cells() {
-    messages_.warn(without_time_, "what has no time is left out");
-    refuse(no_times_, "is no time above 0", "write 812.5 or 812.5d");
-    refuse(other_marks_, "has another decimal mark than the others",
+    messages_.warn(faults_.without_time, "what has no time is left out");
+    refuse(faults_.no_times, "is no time above 0", "write 812.5 or 812.5d");
+    refuse(faults_.other_marks, "has another decimal mark than the others",
            mark_ == DecimalMark::comma ? "write a comma there" : "write a point there");
-    refuse(no_dates_, "is no date", "write dates as 2024-03-01");
-    refuse(backwards_, "is before it began", "correct the date");
-    if (zeros_.count == 0 || messages_.has_errors()) return;
+    refuse(faults_.no_dates, "is no date", "write dates as 2024-03-01");
+    refuse(faults_.backwards, "is before it began", "correct the date");
+    refuse(no_ages_, "is no age", "write 0 for what was observed from new");
+    messages_.warn(never_observed_, "what ended before its observation began is left out");
+    tell_incidents();
+    if (faults_.zeros.count == 0 || messages_.has_errors()) return;
     const bool some = lift_zeros(&ObservedGroup::lives) && lift_zeros(&ObservedGroup::repairs);
     if (some) {
-      messages_.warn(zeros_, "a time of 0 is read as half of the shortest other");
+      messages_.warn(faults_.zeros, "a time of 0 is read as half of the shortest other");
     } else {
-      messages_.error(zeros_, "is no time above 0", "write 812.5 or 812.5d");
+      messages_.error(faults_.zeros, "is no time above 0", "write 812.5 or 812.5d");
     }
+  }
+
+  void tell_incidents() {
+    if (open_incidents_.count > 0 && asked_.until.empty() && periods_.end_of_observation_s()) {
+      messages_.warn(
+          open_incidents_,
+          fmt::format(
+              "an incident without an end counts as still open on {}, the last date of the table",
+              spelled_date(*periods_.end_of_observation_s())),
+          "add --until with the date and time of the export");
+    }
+    messages_.warn(just_opened_, "an incident that is open since the last date is left out",
+                   "add --until with the date and time of the export");
+    if (unknown_states_.count == 0) return;
+    messages_.warn(unknown_states_,
+                   fmt::format("'{}' says neither open nor closed, and is not used",
+                               table_.source.at(unknown_states_.first)),
+                   "add --failed with the words that mean closed");
   }
 
   /// A time that is 0 was less than the smallest step. False: there is no other.
@@ -154,7 +175,7 @@ class LifetimeReader {
     const double unit_s = readings_.unit_of(list, CellReadings::Unit::of_life, mark_, {});
     for (const TableCell& cell : list.cells) {
       if (is_nothing(cell.text)) {
-        without_time_.add(cell.place, table_.source);
+        faults_.without_time.add(cell.place, table_.source);
       } else if (const auto life = time_in(cell, mark_, unit_s)) {
         group("").lives.push_back(*life);
       }
@@ -186,10 +207,11 @@ class LifetimeReader {
       messages_.warn(cells_.cell(end, 0).place, "another table begins here and is left out",
                      "save it in a file of its own");
     }
-    const Index time = roles_.life     ? roles_.life
-                       : roles_.repair ? roles_.repair
-                       : roles_.begun  ? roles_.begun
-                                       : roles_.failed;
+    // An open incident has a begin, but perhaps no duration yet.
+    const Index time = roles_.life                        ? roles_.life
+                       : roles_.repair && !roles_.outages ? roles_.repair
+                       : roles_.begun                     ? roles_.begun
+                                                          : roles_.failed;
     std::size_t first = *heading + 1;
     if (has_units(first)) units_row_ = first++;
     rows_ = rows_of_lives(cells_, columns_, {*heading, first, end, columns_[*time].at},
@@ -239,26 +261,86 @@ class LifetimeReader {
   };
 
   void read_rows() {
-    Times life, repair;
+    read_numbers();
+    read_dates();
+    if (roles_.status) read_status();
+    if (roles_.incident_state && !asked_.failed.empty() && !roles_.has_lives()) {
+      ended_ = readings_.words_for_failed(below(*roles_.incident_state));
+    }
+    if (messages_.has_errors()) return;
+    drop_implausible_entry();
+    for (std::size_t i = 0; i < rows_.size(); ++i) read_row(i);
+    tell_usage();
+    if (columns_.size() == 1) ask_for_sum(life_.column);
+  }
+
+  /// Finds the decimal mark and the units of the columns with times.
+  void read_numbers() {
+    const Index entry = roles_.entry_is_date ? Index() : roles_.entry;
     std::vector<const CellsBelow*> numbers;
-    for (const auto& [at, times] : {std::pair(roles_.life, &life), {roles_.repair, &repair}}) {
+    for (const auto& [at, times] :
+         {std::pair(roles_.life, &life_), {roles_.repair, &repair_}, {entry, &entry_}}) {
       if (!at) continue;
       times->column = below(*at);
       numbers.push_back(&times->column);
     }
     if (!numbers.empty()) mark_ = readings_.decimal_mark(numbers);
-    const auto unit = [&](const Index& at, CellReadings::Unit of, Times& times) {
-      const std::string_view under = units_row_ && at ? cell(*units_row_, *at).text : "";
-      if (at) times.unit_s = readings_.unit_of(times.column, of, mark_, under);
+    const auto unit_below = [&](std::size_t column) {
+      return units_row_ ? cell(*units_row_, column).text : std::string_view();
     };
-    unit(roles_.life, CellReadings::Unit::of_life, life);
-    unit(roles_.repair, CellReadings::Unit::of_repair, repair);
-    read_dates();
-    if (roles_.status) read_status(life);
-    if (messages_.has_errors()) return;
-    for (std::size_t i = 0; i < rows_.size(); ++i) read_row(i, life, repair);
-    describe();
-    if (columns_.size() == 1) ask_for_sum(life.column);
+    using Unit = CellReadings::Unit;
+    if (roles_.life) {
+      life_.unit_s =
+          readings_.unit_of(life_.column, Unit::of_life, mark_, unit_below(*roles_.life));
+    }
+    if (roles_.repair) {
+      repair_.unit_s =
+          readings_.unit_of(repair_.column, Unit::of_repair, mark_, unit_below(*roles_.repair));
+    }
+    if (!entry) return;
+    const auto has_no_unit = [&](const TableCell& one) {
+      const auto time = time_of_cell(one.text, mark_, 0.0);
+      return time && !time->has_unit;
+    };
+    const bool life_has_unit = std::ranges::any_of(life_.column.cells, has_no_unit);
+    entry_.unit_s =
+        readings_.unit_of_entry(entry_.column, mark_, unit_below(*entry),
+                                life_has_unit ? std::optional(life_.unit_s) : std::nullopt);
+  }
+
+  /// A column "entry" that often exceeds the lifetimes is something else, such as a serial number.
+  void drop_implausible_entry() {
+    constexpr std::size_t kRowsForEachMistake = 10;
+    if (!asked_.entry.empty() || entry_.column.cells.empty() || !roles_.life) return;
+    const auto seconds = [&](const Times& times, std::size_t i) {
+      const auto time = time_of_cell(times.column.cells[i].text, mark_, times.unit_s);
+      return time ? time->amount * (time->has_unit ? 1.0 : times.unit_s) : std::nan("");
+    };
+    std::size_t later = 0;
+    for (std::size_t i = 0; i < rows_.size(); ++i)
+      later += seconds(entry_, i) > seconds(life_, i) ? 1 : 0;
+    if (later < 2 || later * kRowsForEachMistake <= rows_.size()) return;
+    messages_.warn(entry_.column.heading,
+                   fmt::format("'{}' is not used as the age at which observation began: it exceeds "
+                               "'{}' in {} rows",
+                               entry_.column.name, life_.column.name, later),
+                   "if the times count from that age, add it to them; else add --entry none");
+    roles_.entry.reset();
+  }
+
+  void tell_usage() {
+    const ColumnUsage usage = usage_of(columns_, roles_);
+    table_.read_as = usage.used;
+    for (const std::size_t i : usage.unused) {
+      const TableColumn& c = columns_[i];
+      table_.unused.push_back(c.name);
+      if (c.planned_work.empty() || roles_.by) continue;
+      messages_.warn(
+          c.heading.place,
+          fmt::format("'{}' has '{}', which is fitted together with the failures", c.name,
+                      c.planned_work),
+          fmt::format("remove the rows of planned work, or add --by {}", shell_word(c.name)));
+    }
   }
 
   /// A last number without a name that is the sum of the others.
@@ -275,73 +357,124 @@ class LifetimeReader {
     }
   }
 
-  /// Columns with dates, in the order in which they should follow each other.
   void read_dates() {
-    std::vector<CellsBelow> columns;
+    std::vector<std::size_t> dates;  // in the order in which they should follow each other
     for (const Index column : {roles_.begun, roles_.failed, roles_.removed, roles_.restored}) {
-      if (column) columns.push_back(below(*column));
+      if (column) dates.push_back(*column);
     }
-    if (columns.empty()) return;
+    if (dates.empty()) return;
+    std::vector<CellsBelow> columns;
+    for (const std::size_t column : dates) columns.push_back(below(column));
     std::vector<const CellsBelow*> pointers;
     for (const CellsBelow& column : columns) pointers.push_back(&column);
-    order_ = readings_.date_order(pointers);
-    for (const CellsBelow& column : columns) {
-      for (const TableCell& cell : column.cells) {
-        const auto instant =
-            is_open_end(cell.text) ? std::nullopt : instants_of(cell.text).by(order_);
-        if (instant && (!last_s_ || *instant > *last_s_)) last_s_ = instant;
-      }
-    }
-    if (asked_.until.empty()) return;
-    last_s_ = instants_of(asked_.until).by(order_);
-    if (!last_s_) {
-      messages_.error(Place{0, 0}, fmt::format("--until: '{}' is no date", asked_.until),
-                      "write --until 2024-12-31");
-    }
+    periods_.prepare(readings_.date_order(pointers), asked_.until, rows_, dates);
   }
 
-  void read_status(const Times& life) {
+  void read_status() {
     CellsBelow status = below(*roles_.status);
     if (roles_.life) {  // what has no time need not say more
       std::size_t kept = 0;
       for (std::size_t i = 0; i < status.cells.size(); ++i) {
-        if (!is_nothing(life.column.cells[i].text)) status.cells[kept++] = status.cells[i];
+        if (!is_nothing(life_.column.cells[i].text)) status.cells[kept++] = status.cells[i];
       }
       status.cells.resize(kept);
     }
     ended_ = readings_.words_for_failed(status);
   }
 
-  void read_row(std::size_t i, const Times& life, const Times& repair) {
+  void read_row(std::size_t i) {
     const std::size_t row = rows_[i];
     ObservedGroup& of = group(roles_.by ? cell(row, *roles_.by).text : std::string_view());
     std::optional<Lifetime> lived;
     if (roles_.life) {
-      const TableCell& time = life.column.cells[i];
+      const TableCell& time = life_.column.cells[i];
       if (is_nothing(time.text)) {
-        without_time_.add(time.place, table_.source);
+        faults_.without_time.add(time.place, table_.source);
       } else {
-        lived = time_in(time, mark_, life.unit_s);
+        lived = time_in(time, mark_, life_.unit_s);
         if (lived && lived->ended) lived->ended = has_ended(row);
       }
-    } else if (roles_.begun && !roles_.outages) {
+    } else if (roles_.has_lives_by_dates()) {
       lived = between_dates(row);
     }
-    if (lived) add(of.lives, *lived, row);
-    if (roles_.repair) {
-      const TableCell& time = repair.column.cells[i];
-      // Where nothing was repaired, people write 0.
-      const bool none = is_nothing(time.text) || (lived && !lived->ended && time.text == "0");
-      if (none) return;
-      if (const auto took = time_in(time, mark_, repair.unit_s))
-        of.repairs.push_back({took->time_s, true});
-    } else if (roles_.failed && roles_.restored) {
-      if (is_open_end(cell(row, *roles_.failed).text)) return;
-      if (is_open_end(cell(row, *roles_.restored).text)) return;
-      if (const auto took = span(row, *roles_.failed, *roles_.restored)) {
-        of.repairs.push_back({*took, true});
+    if (lived && read_entry(row, *lived)) add(of.lives, *lived, row);
+    // Where nothing was repaired, people write 0.
+    const bool has_none =
+        roles_.repair && lived && !lived->ended && cell(row, *roles_.repair).text == "0";
+    if (has_none) return;
+    if (const auto repair = repair_in(row)) of.repairs.push_back(*repair);
+  }
+
+  /// Sets the age at which observation began. Returns false if the row must be left out.
+  bool read_entry(std::size_t row, Lifetime& life) {
+    if (!roles_.entry) return true;
+    const TableCell entry = cell(row, *roles_.entry);
+    if (is_nothing(entry.text)) return true;  // observed from new
+    if (roles_.entry_is_date) {
+      const auto begun = periods_.instant(row, *roles_.begun);
+      const auto entered = periods_.instant(row, *roles_.entry);
+      if (!begun || !entered) return false;
+      life.entry_s = std::max(0.0, *entered - *begun);
+    } else {
+      const auto age = time_of_cell(entry.text, mark_, entry_.unit_s);
+      if (!age || !(age->amount >= 0)) {
+        no_ages_.add(entry.place, table_.source);
+        return false;
       }
+      life.entry_s = age->amount * (age->has_unit ? 1.0 : entry_.unit_s);
     }
+    if (life.entry_s == 0 || life.entry_s < life.time_s) return true;
+    never_observed_.add(entry.place, table_.source);
+    return false;
+  }
+
+  /// Returns the time to repair of a row. That of an open incident is right-censored.
+  std::optional<Lifetime> repair_in(std::size_t row) {
+    const bool has_begin = periods_.has_date(row, roles_.failed);
+    const bool has_end = periods_.has_date(row, roles_.restored);
+    const std::optional<bool> is_over = has_end ? true : incident_is_over(row);
+    if (roles_.repair && !is_nothing(cell(row, *roles_.repair).text)) {
+      const TableCell time = cell(row, *roles_.repair);
+      // Some systems write a duration of 0 until the incident is closed.
+      const bool is_open = !is_over.value_or(!roles_.restored);
+      if (!is_open || time.text != "0") {
+        auto took = time_in(time, mark_, repair_.unit_s);
+        if (took && is_open) took->ended = false;
+        return took;
+      }
+    } else if (!roles_.repair && has_begin && has_end) {
+      const auto took_s = periods_.between(row, *roles_.failed, *roles_.restored);
+      return took_s ? std::optional(Lifetime{*took_s}) : std::nullopt;
+    }
+    if (has_begin && roles_.restored && !is_over.value_or(false)) return open_incident(row);
+    if (!roles_.has_lives()) {
+      const std::size_t column = roles_.repair ? *roles_.repair : *roles_.failed;
+      faults_.without_time.add(cell(row, column).place, table_.source);
+    }
+    return std::nullopt;
+  }
+
+  /// A component that was removed instead of repaired was down until then.
+  std::optional<Lifetime> open_incident(std::size_t row) {
+    const bool was_removed =
+        roles_.removed != roles_.restored && periods_.has_date(row, roles_.removed);
+    const auto time_s = was_removed ? periods_.between(row, *roles_.failed, *roles_.removed)
+                                    : periods_.until_end(row, *roles_.failed);
+    CellsToTell& kind = time_s ? open_incidents_ : just_opened_;
+    if (!was_removed) kind.add(cell(row, *roles_.failed).place, table_.source);
+    return time_s ? std::optional(Lifetime{*time_s, false}) : std::nullopt;
+  }
+
+  /// Returns nullopt if the table does not say.
+  std::optional<bool> incident_is_over(std::size_t row) {
+    if (!roles_.incident_state) return std::nullopt;
+    const TableCell state = cell(row, *roles_.incident_state);
+    if (!roles_.has_lives() && !ended_.empty()) return ended_.at(state.text);
+    const auto is_over = says_incident_is_over(columns_[*roles_.incident_state].words, state.text);
+    if (!is_over && !is_nothing(state.text) && !roles_.has_lives()) {
+      unknown_states_.add(state.place, table_.source);
+    }
+    return is_over;
   }
 
   void add(std::vector<Lifetime>& lives, const Lifetime& life, std::size_t row) {
@@ -371,75 +504,21 @@ class LifetimeReader {
   std::optional<Lifetime> between_dates(std::size_t row) {
     const TableCell begun = cell(row, *roles_.begun);
     if (is_nothing(begun.text)) {
-      without_time_.add(begun.place, table_.source);
+      faults_.without_time.add(begun.place, table_.source);
       return std::nullopt;
     }
-    const auto date = [&](const Index& column) {
-      return column && !is_open_end(cell(row, *column).text) ? column : std::nullopt;
-    };
-    const Index failed = date(roles_.failed);
-    const Index end = failed ? failed : date(roles_.removed);
-    Lifetime life;
+    const Index failed = periods_.has_date(row, roles_.failed) ? roles_.failed : Index();
+    const Index end = failed || !periods_.has_date(row, roles_.removed) ? failed : roles_.removed;
     // Of what has both dates, a removal alone is no failure.
-    life.ended = end && (failed || !roles_.failed);
-    if (roles_.status) life.ended = ended_.at(cell(row, *roles_.status).text);
-    if (end) {
-      const auto time = span(row, *roles_.begun, *end);
-      if (!time) return std::nullopt;
-      life.time_s = *time;
-      return life;
-    }
-    if (life.ended) {  // it has failed, and nobody wrote when
-      without_time_.add(begun.place, table_.source);
+    const bool ended = roles_.status ? ended_.at(cell(row, *roles_.status).text)
+                                     : end && (failed || !roles_.failed);
+    if (ended && !end) {  // it has failed, and nobody wrote when
+      faults_.without_time.add(begun.place, table_.source);
       return std::nullopt;
     }
-    const auto from = instants_of(begun.text).by(order_);
-    if (!from) {
-      no_dates_.add(begun.place, table_.source);
-      return std::nullopt;
-    }
-    life.time_s = last_s_.value_or(*from) - *from;
-    if (life.time_s < 0) {
-      messages_.error(begun.place,
-                      fmt::format("'{}' is after --until {}", begun.text, asked_.until),
-                      "give a later date");
-      return std::nullopt;
-    }
-    if (life.time_s == 0) return std::nullopt;  // it has only begun
-    return life;
-  }
-
-  /// The time between two columns with dates.
-  std::optional<double> span(std::size_t row, std::size_t begin, std::size_t end) {
-    const auto from = instant(row, begin);
-    const auto to = instant(row, end);
-    if (!from || !to) return std::nullopt;
-    const Place place = cell(row, end).place;
-    if (*to < *from) {
-      backwards_.add(place, table_.source);
-      return std::nullopt;
-    }
-    if (*to == *from) zeros_.add(place, table_.source);
-    return *to - *from;
-  }
-
-  /// The time of day may stand in a column beside the date.
-  std::optional<double> instant(std::size_t row, std::size_t column) {
-    const TableCell date = cell(row, column);
-    const auto day_s = instants_of(date.text).by(order_);
-    if (!day_s) {
-      no_dates_.add(date.place, table_.source);
-      return std::nullopt;
-    }
-    const auto clock = roles_.clock_of.find(column);
-    if (clock == roles_.clock_of.end()) return day_s;
-    const TableCell time = cell(row, clock->second);
-    const auto of_day_s = time_of_day(time.text);
-    if (!of_day_s) {
-      without_time_.add(time.place, table_.source);
-      return std::nullopt;
-    }
-    return *day_s + *of_day_s;
+    const auto time_s =
+        end ? periods_.between(row, *roles_.begun, *end) : periods_.until_end(row, *roles_.begun);
+    return time_s ? std::optional(Lifetime{*time_s, ended}) : std::nullopt;
   }
 
   std::optional<Lifetime> time_in(const TableCell& cell, DecimalMark mark, double unit_s) {
@@ -447,39 +526,12 @@ class LifetimeReader {
     if (!time || !(time->amount >= 0) || time->amount > 1e15) {
       const DecimalMark other =
           mark == DecimalMark::comma ? DecimalMark::point : DecimalMark::comma;
-      (time_of_cell(cell.text, other, unit_s) && !time ? other_marks_ : no_times_)
+      (time_of_cell(cell.text, other, unit_s) && !time ? faults_.other_marks : faults_.no_times)
           .add(cell.place, table_.source);
       return std::nullopt;
     }
-    if (time->amount == 0) zeros_.add(cell.place, table_.source);
+    if (time->amount == 0) faults_.zeros.add(cell.place, table_.source);
     return Lifetime{time->amount * (time->has_unit ? 1.0 : unit_s), !time->and_more};
-  }
-
-  /// Which columns were taken for what.
-  void describe() {
-    const auto name = [&](const Index& column) { return columns_[*column].name; };
-    std::string& out = table_.read_as;
-    const Index end = roles_.failed ? roles_.failed : roles_.removed;
-    const bool by_dates = !roles_.life && roles_.begun && !roles_.outages;
-    if (roles_.life) {
-      out = fmt::format("times: {}", name(roles_.life));
-    } else if (by_dates) {
-      out = fmt::format("times: from {} to {}", name(roles_.begun), name(end));
-    }
-    if (roles_.status && !out.empty()) {
-      out += fmt::format("; ended or not: {}", name(roles_.status));
-    } else if (roles_.life) {
-      out += end ? fmt::format("; ended: what has a date in {}", name(end)) : "; all ended";
-    } else if (by_dates) {
-      out += "; without a date it still runs";
-    }
-    if (roles_.count && roles_.life) out += fmt::format("; how many: {}", name(roles_.count));
-    if (!out.empty() && (roles_.repair || roles_.restored)) out += "; ";
-    if (roles_.repair) {
-      out += fmt::format("repairs: {}", name(roles_.repair));
-    } else if (roles_.failed && roles_.restored) {
-      out += fmt::format("repairs: from {} to {}", name(roles_.failed), name(roles_.restored));
-    }
   }
 
   ObservedGroup& group(std::string_view name) {
@@ -501,9 +553,10 @@ class LifetimeReader {
   std::unordered_map<std::string_view, std::size_t> group_of_;
   CellReadings::Ended ended_;
   DecimalMark mark_ = DecimalMark::point;
-  DateOrder order_ = DateOrder::year_first;
-  std::optional<double> last_s_;  ///< the last date: what still runs was seen then
-  CellsToTell without_time_, zeros_, no_times_, other_marks_, no_dates_, backwards_;
+  Times life_, repair_, entry_;
+  CellFaults faults_;
+  CellsToTell no_ages_, never_observed_, open_incidents_, just_opened_, unknown_states_;
+  Periods periods_{{cells_, columns_, roles_, table_.source}, faults_, messages_};
 };
 
 }  // namespace

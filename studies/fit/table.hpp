@@ -20,6 +20,7 @@ struct ObservedTable {
   Source source;
   std::vector<ObservedGroup> groups;    ///< empty if anything is wrong
   std::string read_as;                  ///< which columns were taken for what
+  std::vector<std::string> unused;      ///< names of the other columns
   std::vector<Diagnostic> diagnostics;  ///< errors, or else what was left out or assumed
 };
 

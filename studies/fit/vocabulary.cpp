@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -29,7 +30,7 @@ constexpr std::array kPhrases{
             "failuretime failureage failurehours hourstofailure daystofailure timeatfailure "
             "hoursatfailure zeitbisausfall zeitbiszumausfall laufzeitbisausfall "
             "laufzeitbiszumausfall stundenbisausfall tagebisausfall 고장까지시간 고장까지의시간 "
-            "고장까지걸린시간 고장간격 futime followup"},
+            "고장까지걸린시간 고장간격 futime followup exit exittime tstop austritt"},
     Phrases{Role::life, 5,
             "uptime runtime runhours hoursrun operatingtime operatinghours operationtime "
             "operationhours operationalhours hoursofoperation hoursoperated servicetime "
@@ -53,6 +54,14 @@ constexpr std::array kPhrases{
             "stillstandszeit stillstandsdauer stillstandzeit stoerungsdauer stoerdauer stoerzeit "
             "unterbrechung unterbrechungsdauer 다운타임 중단 중단시간 장애 장애시간 정지 정지시간 "
             "비가동 비가동시간"},
+    Phrases{
+        Role::entry, 1,
+        "entry entered truncation truncated trunc ltrunc tstart startage startingage ageatstart "
+        "initialage ageatbegin ageatinstall ageatinstallation ageatpurchase hoursatstart "
+        "hoursatinstall observedfrom observedsince observationstart startofobservation "
+        "observationbegin firstobserved monitoredfrom monitoredsince monitoringstart "
+        "trackedsince eintritt eintrittsalter startalter anfangsalter beobachtungsbeginn "
+        "beobachtetab beobachtetseit 관측시작 관찰시작 관측개시 진입 진입연령 시작연령"},
     Phrases{Role::begun, 1,
             "installed install insert inserted installation installationdate commissioned "
             "commissioning deployed "
@@ -83,7 +92,7 @@ constexpr std::array kPhrases{
             "마감"},
     Phrases{Role::restored, 1,
             "restored restoration repaired fixed resolved recovered restoredat repairedat "
-            "resolvedat up upat "
+            "resolvedat recovery up upat "
             "upagain backup outageend outageended endofoutage downtimeend repairdate repairend "
             "repaircompleted endofrepair reparaturende wiederinbetriebnahme behoben repariert "
             "wiederhergestellt "
@@ -116,8 +125,8 @@ struct SaidWords {
 };
 
 constexpr std::array kSaidWords{
-    SaidWords{Said::yes, "1|1.0|1,0|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
-    SaidWords{Said::no, "0|0.0|0,0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
+    SaidWords{Said::yes, "1|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
+    SaidWords{Said::no, "0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
     SaidWords{Said::failed,
               "f|failed|failure|failures|fail|dead|died|death|deceased|event|ended|removed|broken|"
               "broke|defect|defective|faulty|crashed|down|not working|not running|out of order|"
@@ -209,7 +218,8 @@ bool is_no_time(const std::vector<std::string>& words) {
 }
 
 int rank_as(Role role, const std::vector<std::string>& words) {
-  if ((role == Role::life || role == Role::repair) && is_no_time(words)) return 0;
+  const bool is_time = role == Role::life || role == Role::repair || role == Role::entry;
+  if (is_time && is_no_time(words)) return 0;
   if (role == Role::count) {  // "cpu count" is another
     std::string whole;
     for (const std::string& word : words) whole += word;
@@ -281,8 +291,58 @@ Said said_by(std::string_view cell) {
     return all;
   }();
   if (is_nothing(cell) && cell != "없음") return Said::nothing;
-  const auto found = said_by_word.find(folded(cell));
+  const auto found = said_by_word.find(status_word(cell));
   return found == said_by_word.end() ? Said::unknown : found->second;
+}
+
+std::string status_word(std::string_view cell) {
+  const bool is_digit_with_zeros = cell.size() > 1 && cell[0] >= '0' && cell[0] <= '9' &&
+                                   (cell[1] == '.' || cell[1] == ',') &&
+                                   cell.find_first_not_of('0', 2) == std::string_view::npos;
+  return folded(is_digit_with_zeros ? cell.substr(0, 1) : cell);
+}
+
+bool names_incident_state(const std::vector<std::string>& heading) {
+  const int rank = rank_as(Role::status, heading);
+  return (rank > 0 && rank <= 3) || says_incident_is_over(heading, "yes").has_value();
+}
+
+std::optional<bool> says_incident_is_over(const std::vector<std::string>& heading,
+                                          std::string_view cell) {
+  const auto means_over = [](std::vector<std::string> words) -> std::optional<bool> {
+    std::erase_if(words, [](const auto& w) { return w == "is" || w == "still" || w == "noch"; });
+    const std::vector phrase{std::accumulate(words.begin(), words.end(), std::string())};
+    if (has_word(phrase,
+                 {"resolved",  "closed",    "done",     "fixed",    "repaired", "restored",
+                  "recovered", "completed", "complete", "ended",    "finished", "postmortem",
+                  "ok",        "up",        "event",    "observed", "behoben",  "geschlossen",
+                  "erledigt",  "beendet",   "해결",     "해결됨",   "완료",     "종료",
+                  "복구",      "복구완료",  "조치완료"})) {
+      return true;
+    }
+    if (has_word(
+            phrase,
+            {"open",     "ongoing",       "inprogress", "active",        "new",          "pending",
+             "onhold",   "unresolved",    "problem",    "triggered",     "acknowledged", "firing",
+             "down",     "investigating", "identified", "monitoring",    "reopened",     "running",
+             "censored", "offen",         "laufend",    "inbearbeitung", "inarbeit",     "진행중",
+             "미해결",   "처리중",        "조치중"})) {
+      return false;
+    }
+    return std::nullopt;
+  };
+  const Said said = said_by(cell);
+  if (said != Said::yes && said != Said::no) return means_over(words_of(cell));
+  const std::optional<bool> yes_is_over = means_over(heading);
+  if (!yes_is_over) return std::nullopt;
+  return *yes_is_over == (said == Said::yes);
+}
+
+bool mentions_planned_work(std::string_view cell) {
+  const std::vector<std::string> words = words_of(cell);
+  return has_word(words, {"planned", "scheduled", "maintenance", "preventive", "geplant",
+                          "geplante", "wartung", "점검", "정기점검", "계획작업"}) &&
+         !has_word(words, {"not", "non", "no", "unplanned", "unscheduled", "nicht"});
 }
 
 bool is_remark(std::string_view text) {

@@ -1,6 +1,7 @@
 // Which words name what in tables of lifetimes, in English, German and Korean.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,7 @@ namespace nines {
 enum class Role : unsigned char {
   life,      ///< a time until a failure, or until now
   repair,    ///< a time until it worked again
+  entry,     ///< the age or the date at which observation began
   begun,     ///< the date from which it ran
   failed,    ///< the date on which it failed
   removed,   ///< the date on which it was taken away, or the end of a period
@@ -40,6 +42,16 @@ bool leaves_open_who_runs(const std::vector<std::string>& words);
 /// What a cell says of a component.
 enum class Said : unsigned char { nothing, failed, runs, yes, no, unknown };
 Said said_by(std::string_view cell);
+/// Returns a cell of a status column in the form in which it is compared: folded, "1.00" as "1".
+std::string status_word(std::string_view cell);
+
+/// Returns whether a column may say which incidents are over: "status", "resolved", "ongoing".
+bool names_incident_state(const std::vector<std::string>& heading);
+/// Returns whether a cell of such a column says that its incident is over; nullopt: not known.
+std::optional<bool> says_incident_is_over(const std::vector<std::string>& heading,
+                                          std::string_view cell);
+/// Returns whether a cell speaks of planned work: "maintenance", "scheduled reboot".
+bool mentions_planned_work(std::string_view cell);
 
 /// "Source: …", "* estimated": a remark below a table.
 bool is_remark(std::string_view text);

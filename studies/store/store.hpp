@@ -49,64 +49,111 @@ struct Shard {
 /// Whether a file is a SQLite database, ours or another's. Nothing is locked or changed.
 bool is_database(const std::string& path);
 
-/// The schema, its tables and views are described in docs/reference/store.md.
-class Store {
- public:
-  /// Makes a file that must not exist yet. Throws StoreError.
-  static Store create(const std::string& path, const LoadedStudy& study, const Shard& shard);
-  /// Gives a closed store its name. Throws StoreError if that is taken.
-  static void publish(const std::string& unfinished, const std::string& path);
-  /// Opens one that nines has made, this release or an earlier one. One that it has not, or that is
-  /// damaged, is refused and left as it is. Others may read while one writes. Throws StoreError.
-  enum class Access : unsigned char { read, write };
-  static Store open(const std::string& path, Access access);
-
-  Store(Store&&) noexcept;
-  Store& operator=(Store&&) noexcept;
-  ~Store();
-
-  const std::string& path() const;
-  /// What the study was made from.
-  StudyTexts texts() const;
-  std::string version() const;
-  std::string machine() const;  ///< on which it was begun
-  /// Of the topology that is varied, by the release that began it.
-  std::string input_hash() const;
-  Shard shard() const;
-
-  /// All in one transaction: after it they are there, whatever happens.
-  void add(const std::vector<StoredBlock>& blocks);
-  /// A design is done: what it says, for people who query the file.
-  void finish(std::uint32_t design, const std::string& stopped_by,
-              const std::vector<Figure>& figures);
-
-  /// The laws that the blocks of a design name, each at least once.
-  void laws_of(std::uint32_t design, const std::function<void(const std::string&)>& each) const;
-  /// The blocks of a design, in order.
-  void blocks_of(std::uint32_t design, const std::function<void(const StoredBlock&)>& each) const;
-  bool has_block(std::uint32_t design, std::uint32_t block) const;
-  /// One block, whichever comes first; nothing: there are none.
-  std::optional<StoredBlock> some_block() const;
-  /// How many blocks of plain runs each design has.
-  std::vector<std::uint32_t> blocks_by_design() const;
-  std::size_t designs_done() const;
-  /// Returns what `finish` was told of a design, or nullopt if it is not done.
-  std::optional<std::string> stopped_by(std::uint32_t design) const;
-  /// Adds what another store has of a design, as blocks of `to`: those with at least so many runs.
-  /// Returns how many.
-  std::size_t take(const Store& other, std::uint32_t design, std::uint32_t to,
-                   std::uint32_t least_runs);
-  /// Adds the blocks of another part of the same study. Throws StoreError if it is of another
-  /// study, or has a block that is here and differs.
-  void merge(const Store& other);
-
- private:
-  struct Open;
-  explicit Store(std::unique_ptr<Open> open);
-  std::unique_ptr<Open> open_;
+/// What a store records of one design, besides its blocks.
+struct StoredDesign {
+  std::uint32_t number = 0;  ///< from 0
+  std::string label;
+  std::optional<std::string> stopped_by;  ///< nullopt: not finished
+  std::string simulator;  ///< the releases that wrote its blocks; empty: it has no blocks
+  std::string build;      ///< `build_id()` of the program that last wrote or replayed a block
 };
 
-/// Its name, system and processor.
+/// A block without its summary.
+struct BlockInfo {
+  std::uint32_t block = 0;
+  std::uint32_t runs = 0;
+  std::size_t bytes = 0;
+};
+using BlockFilter = std::function<bool(const BlockInfo&)>;
+
+/// A study and its results. Besides the current study, a file holds archives: results that left the
+/// study, each with the study that it belonged to. `archive` returns one as a Store on the same
+/// connection. The tables are described in docs/reference/store.md. All errors are StoreErrors.
+class Store {
+ public:
+  /// Creates a file that must not exist yet. It appears under its name only after `fill` has run.
+  static Store create(const std::string& path, const LoadedStudy& study, const Shard& shard,
+                      const std::function<void(Store&)>& fill = {});
+  enum class Access : unsigned char { read, write };
+  /// Opens a store of this release or an earlier one; for writing, an older layout is migrated.
+  /// Other files, and damaged ones, are refused and left unchanged. There is one writer at a time.
+  static Store open(const std::string& path, Access access);
+
+  const std::string& path() const;
+  bool is_writable() const;
+  /// Runs `work` atomically: after a crash, all of its changes are there or none.
+  void transact(const std::function<void()>& work);
+
+  // ---- The study
+
+  StudyTexts texts() const;
+  std::string machine() const;  ///< on which the study was begun
+  /// Returns the hash of the topology's meaning, by the release that last set the study.
+  std::string input_hash() const;
+  Shard shard() const;
+  /// Replaces the study and its list of designs. Designs keep their blocks by number, so those that
+  /// change must have been moved to an archive.
+  void set_study(const LoadedStudy& study, const Shard& shard);
+  /// Takes over the settings and the input hash of another store's study, except its shard.
+  void copy_study(const Store& from);
+
+  // ---- Designs and blocks
+
+  /// Returns all designs of the current study, or those that an archive holds, in order.
+  std::vector<StoredDesign> designs() const;
+  std::optional<StoredDesign> design(std::uint32_t number) const;
+  std::size_t designs_done() const;
+  /// Adds blocks that this program has simulated, in one transaction.
+  void add(const std::vector<StoredBlock>& blocks);
+  /// Marks a design as finished, and stores its figures for SQL queries.
+  void finish(std::uint32_t design, const std::string& stopped_by,
+              const std::vector<Figure>& figures);
+  /// Records that this program reproduces a design's blocks, and marks the design as not finished.
+  void reopen(std::uint32_t design);
+  /// Calls `each` with the response-time distributions that a design's blocks refer to.
+  void laws_of(std::uint32_t design, const std::function<void(const std::string&)>& each) const;
+  /// Calls `each` with the blocks of a design, in order.
+  void blocks_of(std::uint32_t design, const std::function<void(const StoredBlock&)>& each) const;
+  std::vector<BlockInfo> list_blocks(std::uint32_t design) const;
+  std::optional<StoredBlock> block(std::uint32_t design, std::uint32_t block) const;
+  /// Returns the number of blocks of plain runs, over all designs.
+  std::size_t plain_blocks() const;
+  /// Adds the results of design `number` of `from` to design `to`; with a filter, only some blocks.
+  /// Throws if a block is here already with other content.
+  void copy_design(const Store& from, std::uint32_t number, std::uint32_t to,
+                   const BlockFilter& filter = {});
+  /// Deletes the results of a design. An archive that becomes empty is deleted too.
+  void clear_design(std::uint32_t design);
+
+  // ---- Archives, numbered from 1
+
+  std::vector<std::uint32_t> archives() const;
+  Store archive(std::uint32_t number) const;
+  /// Creates an empty archive for results of the study of `from`.
+  Store new_archive(const Store& from);
+  /// Returns 0 for the current study.
+  std::uint32_t archive_number() const { return archive_; }
+  /// Deletes archives for good, and shrinks the file.
+  void delete_archives(const std::vector<std::uint32_t>& numbers);
+
+ private:
+  struct File;
+  Store(std::shared_ptr<File> file, std::uint32_t archive);
+  std::string table(const std::string& name) const;
+  std::string insert(const char* verb, const char* name, const char* values) const;
+  std::string rows(const char* name, const char* condition) const;
+  std::optional<std::string> find_setting(const char* key) const;
+  std::string setting(const char* key) const;
+  void set(const std::string& key, const std::string& value);
+  void add_files(const NamedFiles& files);
+  void add_law(std::uint32_t design, const std::string& content);
+  void save(const StoredDesign& design);
+
+  std::shared_ptr<File> file_;
+  std::uint32_t archive_;
+};
+
+/// Returns the host name, operating system and processor.
 std::string this_machine();
 
 }  // namespace nines

@@ -4,8 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
 #include "studies/figures.hpp"
 #include "studies/seldom.hpp"
+#include "studies/version.hpp"
 
 namespace nines {
 
@@ -32,7 +35,7 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
     throw StoreError(fmt::format(
         "{}: has part {} of {} of its study\nhint: nines study merge all.db {} … puts the parts "
         "together",
-        store.path(), shard.i, shard.of, store.path()));
+        store.path(), shard.i, shard.of, shell_path(store.path())));
   }
   // A check of plain runs takes some tenths of a second, at each export.
   constexpr std::size_t kMostChecked = 16;
@@ -40,9 +43,11 @@ StudyAnswer answer_of(CompiledDesigns& designs, const Store& store,
   StudyAnswer answer;
   std::unique_ptr<DesignResult> first;
   Estimates first_estimates;
-  for (std::size_t d = 0; d < designs.size(); ++d) {
+  for (const StoredDesign& stored : store.designs()) {
+    const std::size_t d = stored.number;
     AnsweredDesign& design = answer.designs.emplace_back();
     design.number = d;
+    if (stored.simulator != version_with_commit()) design.other_simulator = stored.simulator;
     std::unique_ptr<DesignResult> result;
     try {
       result = std::make_unique<DesignResult>(designs.get(d));
@@ -88,6 +93,15 @@ std::size_t StudyAnswer::reference() const {
   const auto first =
       std::ranges::find_if(designs, [](const AnsweredDesign& d) { return d.problem.empty(); });
   return first == designs.end() ? 0 : first->number;
+}
+
+std::string StudyAnswer::other_simulators() const {
+  std::vector<std::string> names;
+  for (const AnsweredDesign& design : designs) {
+    const std::string& name = design.other_simulator;
+    if (!name.empty() && !contains(names, name)) names.push_back(name);
+  }
+  return fmt::format("{}", fmt::join(names, "; "));
 }
 
 bool tells(const Study& study, const std::string& measure) {

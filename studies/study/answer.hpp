@@ -13,7 +13,8 @@ namespace nines {
 struct AnsweredDesign {
   std::size_t number = 0;  ///< from 0
   std::uint64_t runs = 0;
-  std::string problem;  ///< why it does not work; empty: it does
+  std::string problem;          ///< why it does not work; empty: it does
+  std::string other_simulator;  ///< the releases that simulated it; empty: this program alone
   bool complete = false;
   StoppedBy stopped_by = StoppedBy::interrupt;
   Estimates estimates;
@@ -23,10 +24,12 @@ struct AnsweredDesign {
 };
 
 struct StudyAnswer {
-  std::vector<AnsweredDesign> designs;  ///< all of the study, in order
+  std::vector<AnsweredDesign> designs;  ///< all of the study or the archive, in order
   bool complete = true;
   /// Number of the design that differences are taken from: the first one that works.
   std::size_t reference() const;
+  /// Returns the distinct values of `other_simulator`, as one text.
+  std::string other_simulators() const;
 };
 
 /// Merges all blocks of a store. `each` sees every design with what it was made from, while that is

@@ -1,35 +1,91 @@
 #include "studies/study/continuity.hpp"
 
-#include <atomic>
-
 #include <fmt/format.h>
 
-#include "nines_version.hpp"
+#include "engine/base/text.hpp"
+#include "studies/study/study_leader.hpp"
+#include "studies/version.hpp"
 
 namespace nines {
 
-bool goes_on_alike(const Store& store, CompiledDesigns& designs) {
-  const std::optional<StoredBlock> then = store.some_block();
-  if (!then) return true;
-  if (then->design >= designs.size()) return false;
-  const std::atomic<bool> never = false;
-  const std::vector<StoredBlock> now =
-      StudyWorker(designs).work(then->design, then->block, 1, never);
-  return now.size() == 1 && now.front().runs == then->runs &&
-         says_the_same(then->summary, from_bytes(now.front().summary));
+LoadedStudy study_of(const Store& store) {
+  LoadedStudy loaded = load_study(store.texts());
+  if (loaded.texts.plan_seed) {
+    throw StoreError(fmt::format("{}: is the store of a plan\nhint: nines plan {} --store {}",
+                                 store.path(), shell_path(loaded.texts.path),
+                                 shell_path(store.path())));
+  }
+  if (!loaded.study) {
+    throw StoreError(
+        fmt::format("{}: its study no longer loads:\n{}", store.path(), render(loaded)));
+  }
+  const std::vector<StoredDesign> stored = store.designs();
+  const std::size_t count = loaded.study->designs.size();
+  if (stored.empty() || stored.back().number >= count ||
+      (store.archive_number() == 0 && stored.size() != count)) {
+    throw StoreError(
+        fmt::format("{}: is damaged: its designs are not those of its study", store.path()));
+  }
+  return loaded;
 }
 
-void check_that_it_goes_on(const Store& store, const LoadedStudy& loaded) {
-  if (store.version() == NINES_VERSION && store.input_hash() == loaded.base->topology->input_hash) {
-    return;
+bool is_finished(Store& store, CompiledDesigns& designs) {
+  if (store.shard() == Shard{}) return store.designs_done() == designs.size();
+  return StudyLeader(designs, &store, store.shard(), {}).over();
+}
+
+StudyTexts with_current_rules(StudyTexts texts) {
+  // The releases that stopped in doubt had no rare-event sampling; nobody chose --plain.
+  if (texts.ends_in_doubt) texts.plain = false;
+  texts.ends_in_doubt = false;
+  texts.warnings_widen_differences = true;
+  return texts;
+}
+
+bool is_of_this_build(const Store& store, const StoredDesign& design, const LoadedStudy& study) {
+  return design.build == build_id() && store.input_hash() == study.base->topology->input_hash;
+}
+
+std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32_t>& designs) {
+  std::optional<Store> archive;
+  store.transact([&] {
+    for (const std::uint32_t design : designs) {
+      if (!archive) archive = store.new_archive(store);
+      archive->copy_design(store, design, design);
+      store.clear_design(design);
+    }
+  });
+  return archive;
+}
+
+std::optional<Store> restart_designs_that_differ(Store& store, const LoadedStudy& study,
+                                                 CompiledDesigns& designs,
+                                                 const ReplayOptions& options) {
+  std::vector<StoredResults> results;
+  std::vector<std::uint32_t> did_not_work;  // they may work in this release
+  for (const StoredDesign& design : store.designs()) {
+    if (design.simulator.empty()) {
+      if (design.stopped_by) did_not_work.push_back(design.number);
+    } else if (!design.stopped_by || !is_of_this_build(store, design, study)) {
+      results.push_back({store, design.number, design.number});
+    }
   }
-  CompiledDesigns designs(loaded);
-  if (goes_on_alike(store, designs)) return;
-  throw StoreError(
-      fmt::format("{}: was begun by another release of nines, which gives its study other figures\n"
-                  "hint: what it has can be read and exported; to have all of one release, begin "
-                  "anew: nines study run {} --store another.db",
-                  store.path(), loaded.texts.path));
+  const std::vector<bool> reproduced = replay(designs, results, options);
+  std::optional<Store> archive;
+  store.transact([&] {
+    std::vector<std::uint32_t> differing;
+    for (std::size_t i = 0; i < results.size(); ++i) {
+      if (reproduced[i]) {
+        store.reopen(results[i].number);
+      } else {
+        differing.push_back(results[i].number);
+      }
+    }
+    archive = move_to_archive(store, differing);
+    for (const std::uint32_t design : did_not_work) store.clear_design(design);
+    store.set_study(study, store.shard());
+  });
+  return archive;
 }
 
 }  // namespace nines

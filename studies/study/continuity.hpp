@@ -1,16 +1,34 @@
-// Continuity: whether what this nines simulates goes on from what another release has stored.
+// Continues a store without mixing two simulators: designs that this program does not reproduce are
+// archived and start again.
 #pragma once
 
-#include "studies/study/compiled.hpp"
+#include "studies/study/replay.hpp"
 
 namespace nines {
 
-/// Simulates one of the blocks that a store has, and compares: equal seeds have equal outcomes, so
-/// any difference is one of meaning, as of a default that was corrected. True of an empty store.
-bool goes_on_alike(const Store& store, CompiledDesigns& designs);
+/// Returns the study that a store or an archive contains. Throws StoreError if it is the store of a
+/// plan, or if the study does not load.
+LoadedStudy study_of(const Store& store);
 
-/// The same as a refusal: throws StoreError with what to do instead. Nothing is looked at where the
-/// release and the meaning of the topology are the same.
-void check_that_it_goes_on(const Store& store, const LoadedStudy& loaded);
+/// Returns whether nothing is left to simulate, by the rules of the release that wrote the store.
+/// `designs` are those of the store's own study.
+bool is_finished(Store& store, CompiledDesigns& designs);
+
+/// Returns the texts of a stored study with the stopping rules and the sampling of this release, so
+/// that it ends as a new study would.
+StudyTexts with_current_rules(StudyTexts texts);
+
+/// Returns whether this very build wrote or replayed a design, from a topology of the same meaning.
+bool is_of_this_build(const Store& store, const StoredDesign& design, const LoadedStudy& study);
+
+/// Moves the results of designs to a new archive. Returns the archive, or nullopt for no designs.
+std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32_t>& designs);
+
+/// Prepares a store for more blocks of `study`, which must have the store's designs. Replays each
+/// design that has blocks, unless this build has finished it. Returns the archive with the designs
+/// that differ, or nullopt if there are none. Throws ReplayInterrupted before any change.
+std::optional<Store> restart_designs_that_differ(Store& store, const LoadedStudy& study,
+                                                 CompiledDesigns& designs,
+                                                 const ReplayOptions& options);
 
 }  // namespace nines

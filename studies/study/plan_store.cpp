@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "nines_version.hpp"
 #include "studies/study/growth.hpp"
 
 namespace nines {
@@ -50,11 +49,6 @@ Store store_of_plan(const std::string& path, const LoadedStudy& loaded) {
     }
     if (texts.plan_seed != ours.plan_seed) refuse("its plan has another seed");
     if (texts.plain != ours.plain) refuse("its plan differs in --plain");
-    const bool means_the_same =
-        loaded.base && there.input_hash() == loaded.base->topology->input_hash;
-    if (there.version() != NINES_VERSION || !means_the_same) {
-      refuse("it was begun by another release of nines");
-    }
   }
   return Store::open(path, Store::Access::write);
 }

@@ -11,7 +11,8 @@ namespace nines {
 /// order in which it asks for them, arrives where it was stopped.
 class StoredPlan final : public Leader {
  public:
-  /// `plan` and `store` must outlive it. The plan must be of `designs`.
+  /// `plan` and `store` must outlive it. The plan must be of `designs`, and this program must
+  /// reproduce the stored blocks: see `restart_designs_that_differ`.
   StoredPlan(PlanLeader& plan, CompiledDesigns& designs, Store& store);
 
   std::optional<Assignment> assign(std::uint32_t at_most) override;
@@ -26,7 +27,7 @@ class StoredPlan final : public Leader {
 };
 
 /// Opens the store of a plan, or makes it if there is none. `loaded` has its `plan_seed`. Throws
-/// StoreError if the file is of a study, of another plan, or of another release.
+/// StoreError if the file is of a study or of another plan.
 Store store_of_plan(const std::string& path, const LoadedStudy& loaded);
 
 }  // namespace nines

@@ -76,9 +76,13 @@ std::shared_ptr<const RunsSummary> DesignResult::next_of(Sequence& sequence) {
 }
 
 void DesignResult::add(const StoredBlock& block) {
-  const System& system = *compiled_->system;
-  if (!block.laws.empty()) add_laws(block.laws, system.services);
+  if (!block.laws.empty()) add_laws(block.laws, compiled_->system->services);
   waiting_.emplace(block.block, block);
+  merge_waiting_blocks();
+}
+
+void DesignResult::merge_waiting_blocks() {
+  const System& system = *compiled_->system;
   while (!done_) {
     if (const auto plain = next_of(plain_)) {
       outcome_.summary.merge(*plain);
@@ -107,26 +111,26 @@ void DesignResult::add_branch_block(const RunsSummary& block) {
   }
 }
 
-bool DesignResult::is_finished_by_older_release(const Store& store, std::uint32_t design) const {
-  if (!outcome_.owes_check || !store.stopped_by(design)) return false;
-  return !store.has_block(design, kFirstBranchBlock);
-}
-
 void DesignResult::add_all(const Store& store, std::uint32_t design) {
   store.laws_of(design,
                 [&](const std::string& laws) { add_laws(laws, compiled_->system->services); });
-  const bool is_older = is_finished_by_older_release(store, design);
-  if (is_older) {  // it stays finished, with all its blocks
+  const std::optional<std::string> stopped_by =
+      store.design(design).value_or(StoredDesign{}).stopped_by;
+  if (stopped_by && outcome_.owes_check && !store.block(design, kFirstBranchBlock)) {
+    // A release with the older method of rare-event sampling finished it.
     decides_ = outcome_.owes_check = false;
     rare_.first = kFirstOlderBranchBlock;
-    plain_.wanted = rare_.wanted = kFirstOlderBranchBlock;
   }
   store.blocks_of(design, [&](const StoredBlock& block) { add(block); });
-  if (!is_older) return;
+  if (done_ || !stopped_by) return;
+  // The stopping rule of another release finished the design: all its blocks count.
+  decides_ = false;
+  plain_.wanted = blocks_at_most();
+  rare_.wanted = kFirstOlderBranchBlock;
+  merge_waiting_blocks();
   plain_.wanted = rare_.wanted = 0;
-  outcome_.stopped_by =
-      store.stopped_by(design) == "precision" ? StoppedBy::precision : StoppedBy::runs;
-  done_ = true;
+  outcome_.stopped_by = stopped_by == "precision" ? StoppedBy::precision : StoppedBy::runs;
+  done_ = plain_.merged > 0;
 }
 
 void DesignResult::decide_without_branches() {

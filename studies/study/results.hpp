@@ -62,7 +62,7 @@ class DesignResult {
   };
   std::shared_ptr<const RunsSummary> next_of(Sequence& sequence);
   void add_branch_block(const RunsSummary& block);
-  bool is_finished_by_older_release(const Store& store, std::uint32_t design) const;
+  void merge_waiting_blocks();
   void decide();
   void decide_without_branches();
 

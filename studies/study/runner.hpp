@@ -43,6 +43,8 @@ class MpiRanks {
   int size() const { return size_; }
   /// What rank 0 says, for all.
   std::string shared(const std::string& said) const;
+  /// Returns the value of each rank, to all ranks.
+  std::vector<std::uint64_t> gathered(std::uint64_t value) const;
   /// Of rank 0: like run_on_threads.
   bool lead(Leader& leader, const std::atomic<bool>& interrupted) const;
   /// Of the others: works until rank 0 says that it is over.

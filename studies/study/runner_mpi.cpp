@@ -32,6 +32,7 @@ bool knows_ranks() { return false; }
 MpiRanks::MpiRanks() = default;
 MpiRanks::~MpiRanks() = default;
 std::string MpiRanks::shared(const std::string& said) const { return said; }
+std::vector<std::uint64_t> MpiRanks::gathered(std::uint64_t value) const { return {value}; }
 bool MpiRanks::lead(Leader&, const std::atomic<bool>&) const { return false; }
 void MpiRanks::follow(CompiledDesigns&, const std::atomic<bool>&) const {}
 void MpiRanks::abort(int exit_code) const { std::exit(exit_code); }
@@ -138,6 +139,12 @@ std::string MpiRanks::shared(const std::string& said) const {
   text.resize(size);
   MPI_Bcast(text.data(), static_cast<int>(size), MPI_CHAR, 0, MPI_COMM_WORLD);
   return text;
+}
+
+std::vector<std::uint64_t> MpiRanks::gathered(std::uint64_t value) const {
+  std::vector<std::uint64_t> values(static_cast<std::size_t>(size_));
+  MPI_Allgather(&value, 1, MPI_UINT64_T, values.data(), 1, MPI_UINT64_T, MPI_COMM_WORLD);
+  return values;
 }
 
 bool MpiRanks::lead(Leader& leader, const std::atomic<bool>& interrupted) const {

@@ -33,10 +33,14 @@ StudyLeader::StudyLeader(CompiledDesigns& designs, Store* store, const Shard& sh
   if (!by_block_) at_most = std::uint64_t{blocks_of_design_} * progress_.designs;
   if (!campaign.precision) progress_.blocks_at_most = at_most;
   // What is there already counts at once, so that who has only to look need not wait.
-  const std::vector<std::uint32_t> stored =
-      store_ != nullptr ? store_->blocks_by_design() : std::vector<std::uint32_t>();
-  for (std::uint32_t d = 0; d < stored.size(); ++d) {
-    if (stored[d] > 0 && !states_[d].done) begin(d);
+  for (const StoredDesign& stored :
+       store_ != nullptr ? store_->designs() : std::vector<StoredDesign>()) {
+    if (stored.number >= states_.size() || states_[stored.number].done) continue;
+    if (stored.stopped_by) {
+      count_finished(stored.number);
+    } else if (!stored.simulator.empty()) {
+      begin(stored.number);
+    }
   }
   // The first progress that is told has all stored blocks: the time that is left is reckoned from
   // there.
@@ -74,12 +78,24 @@ void StudyLeader::begin(std::uint32_t d) {
   if (design.result ? design.result->done() : design.left == 0) finish(d);
 }
 
+/// A design that the store has as finished stays so, even if this release would stop it later.
+void StudyLeader::count_finished(std::uint32_t d) {
+  const std::vector<BlockInfo> blocks = store_->list_blocks(d);
+  if (blocks.empty()) return leave_out(d);
+  for (const BlockInfo& block : blocks) {
+    if (block.block >= blocks_of_design_) continue;
+    ++progress_.blocks_done;
+    progress_.runs_done += block.runs;
+  }
+  finish(d);
+}
+
 /// A design that does not work has no runs. The others go on.
 void StudyLeader::leave_out(std::uint32_t d) {
   if (progress_.blocks_at_most) {
     *progress_.blocks_at_most -= by_block_ ? states_[d].left : blocks_of_design_;
   }
-  if (store_ != nullptr) store_->finish(d, "does not work", {});
+  if (store_ != nullptr && store_->is_writable()) store_->finish(d, "does not work", {});
   finish(d);
 }
 
@@ -87,7 +103,7 @@ void StudyLeader::finish(std::uint32_t d) {
   Design& design = states_[d];
   design.done = true;
   ++progress_.designs_done;
-  if (design.result && store_ != nullptr) {
+  if (design.result && store_ != nullptr && store_->is_writable()) {
     const char* why = design.result->stopped_by() == StoppedBy::precision ? "precision" : "runs";
     store_->finish(d, why, figures_of(design.result->estimates()));
   }

@@ -41,6 +41,7 @@ class StudyLeader final : public Leader {
   };
   bool ours(std::uint32_t design, std::uint32_t block) const;
   void begin(std::uint32_t design);
+  void count_finished(std::uint32_t design);
   void leave_out(std::uint32_t design);
   void finish(std::uint32_t design);
 

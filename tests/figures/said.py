@@ -36,6 +36,7 @@ def printed(program: str, script: str, folder: str) -> str:
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
     code = f"exit code {done.returncode}\n" if done.returncode else ""
     text = re.sub(r"\d+\.\d{7,}(e-\d+)?", six_digits, TOOK.sub("", done.stdout))
+    text = re.sub(r" \(commit [\w-]+\)", "", text)
     return f"{text.rstrip()}\n{code}"
 
 

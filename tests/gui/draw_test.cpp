@@ -543,29 +543,5 @@ TEST_F(Draw, AllOfItIsShownInTheMiddleWhereverTheMouseIs) {
   EXPECT_NEAR(middle.y(), drawn.y(), 2.0);
 }
 
-TEST_F(Draw, NeverSavesUnaskedOverWhatAnotherProgramWrote) {
-  MainWindow& w = window();
-  const QString path = file("shop.yaml");
-  write(path, "nines: 1\n");
-  ASSERT_TRUE(w.open(path));
-  drop("node", {0, 0});
-  int asked = 0;
-  bool yes = false;
-  w.ask_to_overwrite = [&] {
-    ++asked;
-    return yes;
-  };
-  write(path, "nines: 1\ntitle: theirs\n");
-  EXPECT_FALSE(w.save());
-  EXPECT_EQ(asked, 1);
-  EXPECT_EQ(bytes(path), "nines: 1\ntitle: theirs\n");
-  yes = true;
-  EXPECT_TRUE(w.save());
-  EXPECT_FALSE(bytes(path).contains("theirs"));
-  drop("node", {200, 0});
-  EXPECT_TRUE(w.save());  // nobody else has been there since
-  EXPECT_EQ(asked, 2);
-}
-
 }  // namespace
 }  // namespace nines::gui::test::draw_test

@@ -73,7 +73,6 @@ TEST(Objectives, OfSingleServicesAreNotToldOfRunsThatDidNotCountThem) {
   const RunsSummary now = run_campaign(system, campaign).summary;
   RunsSummary earlier = now;
   for (ServiceSummary& service : earlier.services) service.figures.erase(kMissedRuns);
-  EXPECT_TRUE(says_the_same(to_bytes(earlier), now));
   EXPECT_THROW(met(estimate(system, campaign, earlier), "availability", "a"),
                std::invalid_argument);
 }

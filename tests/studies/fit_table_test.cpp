@@ -17,15 +17,20 @@ namespace nines::test::fit_table_test {
 namespace {
 
 /// "10! 20 30!": times in a unit, those that ended with an exclamation mark; repairs behind a bar.
+/// "5..10" entered at the age of 5; the repair "40+" is still open.
 std::string lives_in(const ObservedTable& table, double unit_s) {
   std::string out;
   for (const ObservedGroup& group : table.groups) {
     for (const Lifetime& life : group.lives) {
-      out += fmt::format("{}{:.6g}{}", out.empty() ? "" : " ", life.time_s / unit_s,
+      const std::string entry =
+          life.entry_s > 0 ? fmt::format("{:.6g}..", life.entry_s / unit_s) : "";
+      out += fmt::format("{}{}{:.6g}{}", out.empty() ? "" : " ", entry, life.time_s / unit_s,
                          life.ended ? "!" : "");
     }
     if (!group.repairs.empty()) out += out.empty() ? "|" : " |";
-    for (const Lifetime& repair : group.repairs) out += fmt::format(" {:.6g}", repair.time_s / 60);
+    for (const Lifetime& repair : group.repairs) {
+      out += fmt::format(" {:.6g}{}", repair.time_s / 60, repair.ended ? "" : "+");
+    }
   }
   return out;
 }
@@ -47,6 +52,85 @@ std::string told(const std::string& text, const TableColumns& columns = {}) {
 
 bool has(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
+}
+
+TEST(LifetimeTable, HasTheAgeAtWhichObservationBegan) {
+  for (const char* text :
+       {"age_days,failed,entry\n10,1,4\n20,0,0\n30,1,12\n",
+        "age_at_entry_h,age_days,failed\n96,10,1\n,20,0\n288,30,1\n",
+        "entry_days,exit_days,event\n4,10,1\n0,20,0\n12,30,1\n",
+        "Eintrittsalter;Alter (Tage);Status\n4,0;10;defekt\n0;20;ok\n12;30;defekt\n",
+        "installed,observed_since,failed\n45292,45296,45302\n45302,45296,\n45292,45304,45322\n",
+        "installed,observed_since,failed\n2024-01-01,2024-01-05,2024-01-11\n"
+        "2024-01-11,2024-01-05,\n2024-01-01,2024-01-13,2024-01-31\n"}) {
+    EXPECT_EQ(days(text), "4..10! 20 12..30!") << text;
+    EXPECT_TRUE(has(read(text).read_as, "age at entry: ")) << text;
+    EXPECT_EQ(days(text, {.entry = "none"}).find(".."), std::string::npos) << text;
+  }
+  const std::string counting = "start,stop,event\n4,10,1\n0,20,0\n12,30,1\n";
+  EXPECT_TRUE(has(told(counting), "add --entry start --time stop --unit d"));
+  EXPECT_TRUE(
+      has(told(counting, {.time = "stop", .unit = "d"}), "'start' may say when observation"));
+  EXPECT_EQ(days(counting, {.time = "stop", .unit = "d", .entry = "start"}), "4..10! 20 12..30!");
+  EXPECT_EQ(days("age_h,entry\n48000,45000\n72000,43200\n"), "1875..2000! 1800..3000!");
+}
+
+TEST(LifetimeTable, NamesAnEntryThatItCannotUse) {
+  const std::string serials = "entry,age_days\n1007,10\n1012,20\n1031,30\n";
+  EXPECT_EQ(days(serials), "10! 20! 30!");
+  EXPECT_TRUE(has(told(serials), "'entry' is not used as the age at which observation began"));
+  EXPECT_EQ(told("entry,age_days\n1,10\n2,20\n3,30\n"), "");
+  const std::string early = "entry,age_days\n4,10\n20,20\n12,30\n";
+  EXPECT_EQ(days(early), "4..10! 12..30!");
+  EXPECT_TRUE(has(told(early), "before its observation began is left out: line 3"));
+  EXPECT_TRUE(has(told("age_days,observed_since\n10,2024-01-05\n20,2024-01-05\n"),
+                  "'observed_since' may say when observation began, and is not used"));
+}
+
+TEST(LifetimeTable, CountsOpenIncidentsAsCensored) {
+  for (const char* text :
+       {"opened,resolved\n2024-03-01 10:00,2024-03-01 10:40\n2024-03-01 11:00,\n"
+        "2024-03-01 11:30,2024-03-01 13:00\n",
+        "incident,start date,start time,end date,end time\na,2024-03-01,10:00,2024-03-01,10:40\n"
+        "b,2024-03-01,11:00,ongoing,\nc,2024-03-01,11:30,2024-03-01,13:00\n",
+        "downtime_min,status\n40,Resolved\n120,In Progress\n90,Closed\n",
+        "downtime_min,ongoing\n40,no\n120,yes\n90,no\n", "downtime_min\n40\n120+\n90\n",
+        "opened,resolved,downtime_min\n2024-03-01 10:00,2024-03-01 10:40,40\n2024-03-01 11:00,,\n"
+        "2024-03-01 11:30,2024-03-01 13:00,90\n"}) {
+    EXPECT_EQ(days(text), "| 40 120+ 90") << text;
+  }
+  const std::string tickets =
+      "opened,resolved,state\n2024-03-01 10:00,2024-03-01 10:40,Done\n"
+      "2024-03-01 10:10,,Done\n2024-03-01 11:00,,Open\n";
+  EXPECT_TRUE(has(told(tickets), "open since the last date is left out: line 4"));
+  EXPECT_TRUE(has(told(tickets + "2024-03-02 09:00,2024-03-02 09:05,Done\n"),
+                  "counts as still open on 2 March 2024"));
+  EXPECT_EQ(days(tickets, {.until = "2024-03-01 12:00"}), "| 40 60+");
+  const std::string own_words = "downtime_min,status\n40,green\n120,red\n";
+  EXPECT_TRUE(has(told(own_words), "'green' says neither open nor closed"));
+  EXPECT_EQ(days(own_words, {.failed = "green"}), "| 40 120+");
+}
+
+TEST(LifetimeTable, TellsOutagesFromLifetimesByTheirLength) {
+  const std::string brief =
+      "host,from,to,what\na,2024-03-01 00:00,2024-03-01 06:00,crash\n"
+      "a,2024-03-09 00:00,2024-03-09 12:00,planned reboot\n";
+  EXPECT_EQ(days(brief), "| 360 720");
+  EXPECT_TRUE(has(told(brief), "add --periods lifetimes"));
+  EXPECT_TRUE(has(told(brief), "'what' has 'planned reboot'"));
+  EXPECT_EQ(read(brief).unused, (std::vector<std::string>{"host", "what"}));
+  EXPECT_EQ(days(brief, {.periods = "lifetimes"}), "0.25! 0.5!");
+  const std::string lasting = "from,to\n2024-01-01,2024-02-10\n2024-01-01,2024-03-01\n";
+  EXPECT_EQ(days(lasting), "40! 60!");
+  EXPECT_EQ(told(lasting), "");
+  EXPECT_EQ(days(lasting, {.periods = "outages"}), "| 57600 86400");
+}
+
+TEST(LifetimeTable, ReadsNumbersWithZerosOrNothingBehindTheMark) {
+  const std::string text = "age_days,event\n70.00,0.00\n30.,1.00\n51.,1.000\n";
+  EXPECT_EQ(days(text), "70 30! 51!");
+  EXPECT_EQ(days(text, {.failed = "1"}), "70 30! 51!");
+  EXPECT_EQ(days("age_days;event\n70,50;0,00\n30,00;1,00\n"), "70.5 30!");
 }
 
 TEST(LifetimeTable, IsReadAsPeopleSaveIt) {

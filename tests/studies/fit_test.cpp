@@ -25,6 +25,29 @@ std::vector<Lifetime> fleet(const Law& law, std::size_t count, double not_ended,
   return lives;
 }
 
+/// Units are seen only if they are alive at a random age, and then for 400 days.
+TEST(Fit, FindsTheTrueMeanDespiteDelayedEntry) {
+  for (const auto& [name, law] : {std::pair("exponential", exponential(800 * kDay_s)),
+                                  {"weibull", weibull(3.0, 900 * kDay_s)},
+                                  {"weibull", weibull(0.7, 500 * kDay_s)},
+                                  {"gamma", gamma_law(6.0, 150 * kDay_s)},
+                                  {"lognormal", lognormal(600 * kDay_s, 0.5)}}) {
+    std::vector<Lifetime> lives;
+    for (std::uint32_t i = 0; i < 50'000; ++i) {
+      const auto [u, v] = draw_units(7, {1, i, 0});
+      const double life_s = law->draw(u);
+      const double entry_s = 1000 * kDay_s * v;
+      const double until_s = entry_s + 400 * kDay_s;
+      if (life_s > entry_s)
+        lives.push_back({std::min(life_s, until_s), life_s <= until_s, entry_s});
+    }
+    const Estimate mean_s = fit_law(name, lives, 0.95).mean_s;
+    const double standard_error_s = (mean_s.high - mean_s.low) / 3.92;
+    EXPECT_LT(standard_error_s, 0.02 * law->mean()) << name;
+    EXPECT_NEAR(mean_s.value, law->mean(), 5 * standard_error_s) << name;
+  }
+}
+
 /// Of intervals of 95 % that many hold the true mean.
 TEST(Fit, HoldsTheTruthInNineteenOfTwentyFleets) {
   struct Family {

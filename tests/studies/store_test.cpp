@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <fstream>
 #include <random>
+#include <regex>
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -9,10 +10,9 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "models/measures/close_look.hpp"
 #include "models/measures/summary_bytes.hpp"
 #include "studies/study/answer.hpp"
-#include "studies/study/continuity.hpp"
+#include "studies/study/merge.hpp"
 #include "studies/study/runner.hpp"
 #include "tests/files.hpp"
 #include "tests/places.hpp"
@@ -25,28 +25,24 @@ namespace fs = std::filesystem;
 const fs::path kFiles = test::source_path("tests/studies/files");
 const std::atomic<bool> kNever{false};
 
+/// The last block of each design has fewer than 64 runs.
 LoadedStudy small_study() {
-  LoadedStudy loaded = load_study_file((kFiles / "precise.yaml").string());
+  StudyTexts texts = load_study_file((kFiles / "precise.yaml").string()).texts;
+  texts.text =
+      std::regex_replace(texts.text, std::regex("\n(precision|runs):.*"), "") + "runs: 2555\n";
+  LoadedStudy loaded = load_study(std::move(texts));
   EXPECT_TRUE(loaded.study) << render(loaded);
-  loaded.study->campaign.precision.reset();
-  loaded.study->campaign.sampling = Sampling::fixed;  // as a number of runs in the file has it
-  loaded.study->campaign.runs = 64 * 40 - 5;          // the last block is a part of one
   return loaded;
 }
 
 /// All figures of all designs, to the last bit.
-/// `closely`: with those of the few runs that are followed closely.
-std::vector<double> figures_in(const LoadedStudy& loaded, const Store& store, bool closely = true) {
+std::vector<double> figures_in(const LoadedStudy& loaded, const Store& store) {
   CompiledDesigns designs(loaded);
   std::vector<double> figures;
   for (const AnsweredDesign& design : answer_of(designs, store).designs) {
     EXPECT_TRUE(design.complete);
     for (const Figure& f : figures_of(design.estimates)) {
-      const std::string key = f.measure.substr(0, f.measure.find(':'));
-      const auto& looked = looked_measures();
-      const bool close = std::any_of(looked.begin(), looked.end(),
-                                     [&](const Measure& measure) { return measure.key == key; });
-      if (closely || !close) figures.insert(figures.end(), {f.estimate.value, f.estimate.low});
+      figures.insert(figures.end(), {f.estimate.value, f.estimate.low});
     }
   }
   return figures;
@@ -109,16 +105,18 @@ TEST_F(StoreInProcess, IsNotHeirToWhatAnotherLeft) {
     }
   }
   const Store fresh = Store::create(at("new.db"), loaded, {});
-  for (const std::uint32_t blocks : fresh.blocks_by_design()) EXPECT_EQ(blocks, 0u);
-  {
-    Store::create(at("unfinished"), loaded, {}).merge(Store::open(at("x.db"), Store::Access::read));
-  }
-  Store::publish(at("unfinished"), at("merged.db"));
+  EXPECT_EQ(fresh.plain_blocks(), 0u);
+  merge_stores(at("merged.db"), {Store::open(at("x.db"), Store::Access::read)}, {});
   EXPECT_EQ(figures_in(loaded, Store::open(at("merged.db"), Store::Access::read)), whole);
-  // A name that is taken stays with who has it.
-  { Store::create(at("unfinished"), loaded, {}); }
-  EXPECT_THROW(Store::publish(at("unfinished"), at("merged.db")), StoreError);
+  EXPECT_THROW(Store::create(at("merged.db"), loaded, {}), StoreError);
   EXPECT_EQ(figures_in(loaded, Store::open(at("merged.db"), Store::Access::read)), whole);
+}
+
+TEST_F(StoreInProcess, RemovesWhatAKilledCreationLeft) {
+  std::ofstream(at("x.db.creating")) << "half a store";
+  std::ofstream(at("x.db.creating-journal")) << "half a journal";
+  Store::create(at("x.db"), small_study(), {});
+  EXPECT_EQ(std::distance(fs::directory_iterator(folder_.path()), fs::directory_iterator()), 1);
 }
 
 /// On a network file system a store has a rollback journal, and a kill leaves half a commit in it.
@@ -138,73 +136,6 @@ TEST_F(StoreInProcess, RollsBackACommitThatWasCutOff) {
   sqlite3_close(file);
   EXPECT_EQ(figures_in(loaded, Store::open(at("read.db"), Store::Access::read)), whole);
   EXPECT_EQ(figures_in(loaded, Store::open(at("write.db"), Store::Access::write)), whole);
-}
-
-/// As the first release left it: layout 2, blocks without values of their own, another hash.
-void make_old(const std::string& path, const LoadedStudy& loaded) {
-  std::vector<std::pair<std::int64_t, std::string>> blocks;
-  sqlite3* file = nullptr;
-  ASSERT_EQ(sqlite3_open(path.c_str(), &file), SQLITE_OK);
-  const Store store = Store::open(path, Store::Access::read);
-  for (std::uint32_t d = 0; d < loaded.study->designs.size(); ++d) {
-    store.blocks_of(d, [&](const StoredBlock& block) {
-      blocks.emplace_back((std::int64_t{d} + 1) << 32 | block.block,
-                          to_bytes(from_bytes(block.summary), 1));
-    });
-  }
-  sqlite3_stmt* put = nullptr;
-  sqlite3_prepare_v2(file, "UPDATE block SET summary = ? WHERE id = ?", -1, &put, nullptr);
-  for (const auto& [id, bytes] : blocks) {
-    sqlite3_bind_blob64(put, 1, bytes.data(), bytes.size(), SQLITE_STATIC);
-    sqlite3_bind_int64(put, 2, id);
-    EXPECT_EQ(sqlite3_step(put), SQLITE_DONE);
-    sqlite3_reset(put);
-  }
-  sqlite3_finalize(put);
-  EXPECT_EQ(sqlite3_exec(file,
-                         "PRAGMA user_version = 2;"
-                         "UPDATE study SET value = '0123456789abcdef' WHERE key = 'input_hash'",
-                         nullptr, nullptr, nullptr),
-            SQLITE_OK);
-  sqlite3_close(file);
-}
-
-TEST_F(StoreInProcess, OfTheFirstReleaseGoesOn) {
-  const LoadedStudy loaded = small_study();
-  undisturbed(loaded);
-  // The first release followed no runs closely.
-  const std::vector<double> whole =
-      figures_in(loaded, Store::open(at("whole.db"), Store::Access::read), false);
-  {
-    Store store = Store::create(at("x.db"), loaded, {});
-    CompiledDesigns designs(loaded);
-    std::atomic<bool> stop = false;
-    std::size_t told = 0;
-    StudyLeader leader(designs, &store, {}, [&](const StudyProgress&) { stop = ++told > 8; });
-    EXPECT_FALSE(run_on_threads(leader, designs, 2, stop));
-  }
-  make_old(at("x.db"), loaded);
-  Store store = Store::open(at("x.db"), Store::Access::write);
-  EXPECT_NO_THROW(check_that_it_goes_on(store, loaded));
-  CompiledDesigns designs(loaded);
-  StudyLeader leader(designs, &store, {}, {});
-  EXPECT_TRUE(run_on_threads(leader, designs, 2, kNever));
-  const std::vector<double> figures = figures_in(loaded, store, false);
-  ASSERT_EQ(figures.size(), whole.size());
-  for (std::size_t i = 0; i < whole.size(); ++i) {  // of old blocks quantiles are to 0.1 %
-    EXPECT_NEAR(figures[i], whole[i], 2e-3 * std::abs(whole[i])) << i;
-  }
-}
-
-/// What another release simulates otherwise is not mixed with what this one does.
-TEST_F(StoreInProcess, OfOtherFiguresIsReadButNotContinued) {
-  const LoadedStudy loaded = small_study();
-  undisturbed(loaded);
-  make_old(at("whole.db"), loaded);
-  LoadedStudy other = small_study();
-  other.study->campaign.seed += 1;
-  const Store store = Store::open(at("whole.db"), Store::Access::read);
-  EXPECT_THROW(check_that_it_goes_on(store, other), StoreError);
 }
 
 /// A colleague's study, an archive: nothing may be written there.
@@ -245,11 +176,12 @@ TEST_F(StoreInProcess, PartsMergeInAnyOrder) {
     EXPECT_GT(leader.progress().blocks_done, 0u);
     EXPECT_EQ(leader.progress().blocks_done, *leader.progress().blocks_at_most);
   }
-  Store all = Store::create(at("all.db"), loaded, {});
+  std::vector<Store> parts;
   for (const char* i : {"3", "1", "4", "2", "1"}) {
-    all.merge(Store::open(at(std::string("part-") + i), Store::Access::read));
+    parts.push_back(Store::open(at(std::string("part-") + i), Store::Access::read));
   }
-  EXPECT_EQ(figures_in(loaded, all), whole);
+  merge_stores(at("all.db"), parts, {});
+  EXPECT_EQ(figures_in(loaded, Store::open(at("all.db"), Store::Access::read)), whole);
 }
 
 TEST_F(StoreInProcess, HasTheFilesThatItWasBegunWith) {
@@ -290,8 +222,10 @@ TEST_F(StoreInProcess, HasTheFilesThatItWasBegunWith) {
   write("fast.csv", "2h\n4h\n9h\n");
   LoadedStudy changed = load_study_file(at("repair.yaml"));
   ASSERT_EQ(invalid_designs(changed), "");
-  Store other = Store::create(at("y.db"), changed, {});
-  EXPECT_THROW(other.merge(Store::open(at("x.db"), Store::Access::read)), StoreError);
+  const Store other = Store::create(at("y.db"), changed, {});
+  EXPECT_THROW(
+      merge_stores(at("all.db"), {other, Store::open(at("x.db"), Store::Access::read)}, {}),
+      StoreError);
 }
 
 /// A store of an earlier release, which has no word on doubt, ends where that release ended it.

@@ -508,6 +508,75 @@ TEST(ImportHaproxy, SaysOnceWhatItLeavesOut) {
   EXPECT_EQ(said(web("option httpchk\n frobnicate")), "not known, and left out: 'frobnicate'");
 }
 
+TEST(ImportHaproxy, RecognisesAProductByItsCheckOnAnyPort) {
+  const auto election = [](const std::string& check, const std::string& port) {
+    const std::string topology =
+        imported(fmt::format("listen db\n bind :1\n{0}\n server a 10.0.0.1:{1} check\n"
+                             " server b 10.0.0.2:{1} check\n",
+                             check, port))
+            .topology;
+    const std::size_t from = topology.find("defaults of ") + 12;
+    return topology.substr(from, topology.find(' ', from) - from);
+  };
+  for (const char* port : {"6379", "6380", "5432", "27017"}) {
+    EXPECT_EQ(election("option tcp-check\ntcp-check expect string role:master", port), "Sentinel");
+    EXPECT_EQ(election("tcp-check expect string role:master\noption tcp-check", port), "Sentinel");
+    EXPECT_EQ(election("option httpchk GET /primary", port), "Patroni");
+    EXPECT_EQ(election("option tcp-check\ntcp-check expect binary 69736d61737465720001", port),
+              "MongoDB");
+  }
+  // Only a check that names no product leaves it to the port.
+  EXPECT_EQ(election("option tcp-check\ntcp-check expect string master", "6379"), "Sentinel");
+  const auto with_backup = [](const std::string& check) {
+    return group_of("listen db\n bind :1\n" + check +
+                        "\n server a 10.0.0.1:7000 check\n"
+                        " server b 10.0.0.2:7000 check backup\n",
+                    "db")
+        .substr(8, 15);
+  };
+  EXPECT_EQ(with_backup("option tcp-check\ntcp-check expect string +PONG"), "primary_replica");
+  EXPECT_EQ(with_backup("option httpchk\nhttp-check expect string Node\\ is\\ synced"),
+            "active_active, ");
+}
+
+/// `haproxy -c` 2.6 warns of each of these lines or refuses it, except for the rule behind one
+/// without a condition.
+TEST(ImportHaproxy, LeavesOutWithAWarningWhatHaproxyIgnores) {
+  struct Case {
+    std::string defaults, frontend, backend, warning;
+  };
+  const auto file = [](const Case& c) {
+    return "defaults\n mode tcp\n" + c.defaults + "\nfrontend site\n bind :80\n use_backend web\n" +
+           c.frontend + "\nbackend web\n" + c.backend +
+           "\n server a 10.0.0.1:80 check cookie a\n"
+           " server b 10.0.0.2:80 check cookie b\nbackend api\n server c 10.0.0.3:80\n";
+  };
+  for (const Case& c : std::vector<Case>{
+           {"", "", "use_backend api if { path_beg /api }", "'use_backend' in a 'backend'"},
+           {"", "", "default_backend api", "'default_backend' in a 'backend'"},
+           {"", "", "bind :81", "'bind' in a 'backend'"},
+           {"", "server x 10.0.0.9:80", "", "'server' in a 'frontend'"},
+           {"", "option httpchk", "", "'option httpchk' in a 'frontend'"},
+           {"", "timeout check 1s", "", "'timeout check' in a 'frontend'"},
+           {"stick on src", "", "", "'stick' in a 'defaults'"},
+           {"", "use_backend api if { src 10.0.0.0/8 }", "", "the rule for 'api' follows"},
+           {"", "", "tcp-check expect string role:master", "without 'option tcp-check'"},
+           {"", "", "http-check expect string master", "without 'option httpchk'"},
+           {"", "", "cookie id insert", "the 'cookie' of 'web', which is in TCP mode"},
+           {"", "", "balance uri", "the 'balance' by URL or header"}}) {
+    EXPECT_EQ(imported(file(c)).topology, imported(file({})).topology) << c.warning;
+    EXPECT_NE(problems_of(file(c)).find(c.warning), std::string::npos) << problems_of(file(c));
+  }
+}
+
+TEST(ImportHaproxy, TheDefaultBackendOfAListenSectionTakesTheRequestsOfItsServers) {
+  const std::string text = web("default_backend api") + "backend api\n server c 10.0.0.3:80\n";
+  EXPECT_EQ(group_of(text, "web"), "");
+  EXPECT_NE(problems_of(text).find("its servers are left out"), std::string::npos);
+  // Requests that a frontend sends there skip its rules.
+  EXPECT_NE(group_of(text + "frontend other\n bind :81\n default_backend web\n", "web"), "");
+}
+
 TEST(ImportHaproxy, SaysWhichServerIsNotChecked) {
   const std::string said =
       problems_of("listen x\n bind :80\n server a 10.0.0.1:80\n server b 10.0.0.2:80 check\n");

@@ -27,6 +27,8 @@ const std::vector<std::string>& configurations() {
       " server a 10.0.0.1:80 check\n server b 10.0.0.2:80\n",
       "frontend in\n bind :80\n use_backend far if { nbsrv(near) lt 1 }\n default_backend near\n"
       "backend near\n server a 10.0.0.1:80\nbackend far\n server b 10.0.0.2:80\n",
+      "listen web\n bind :80\n balance uri\n server a 10.0.0.1:80\n",
+      "listen web\n bind :80\n http-check expect status 200\n server a 10.0.0.1:80\n",
       // Databases
       "listen db\n bind :3306\n option mysql-check\n server a 10.0.0.1:3306 check\n"
       " server b 10.0.0.2:3306 check backup\n server c 10.0.0.3:3306 check backup\n",

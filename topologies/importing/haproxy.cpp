@@ -31,18 +31,21 @@ constexpr Election kSentinel{"Sentinel", "{lag: 10ms}",
                              "{heartbeat: {interval: 1s, misses: 31, process_ends: 30s}}", 1.2};
 constexpr Election kMongo{"MongoDB", "{lag: 100ms}", "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
 
-const Election& election_of(const HaproxySection& one) {
-  const std::string port = one.servers.front().address.port;
-  return port == "6379" ? kSentinel : port == "27017" ? kMongo : kPatroni;
+const Election& election_of(const HaproxyChecks& checks) {
+  using Product = HaproxyCheck::Product;
+  const Product checked = checks.check->product();
+  const Product product = checked != Product::unknown ? checked : checks.section->product();
+  return product == Product::redis ? kSentinel : product == Product::mongodb ? kMongo : kPatroni;
 }
 
 /// Databases that copy each write to all members: nothing is lost when another one takes over.
-/// Their checks ask `clustercheck` on port 9200 (Percona XtraDB Cluster, "Load balancing with
-/// HAProxy"; OpenStack High Availability Guide), or a name says it.
+/// Their checks ask `clustercheck`, by its answer or on its port 9200 (Percona XtraDB Cluster,
+/// "Load balancing with HAProxy"; OpenStack High Availability Guide), or a name says it.
 bool copies_each_write(const HaproxySection& one, const HaproxyPool& pool) {
   std::string names = one.name.text;
   for (const HaproxyServer& server : one.servers) {
     const HaproxyChecks checks = pool.checks_of(server);
+    if (checks.check->product() == HaproxyCheck::Product::galera) return true;
     if (checks.options->check_port == "9200" || checks.check->port == "9200") return true;
     names += " " + server.name.text;
   }
@@ -297,7 +300,7 @@ class Importer {
 
   /// The cluster elects by itself; HAProxy only follows.
   void lead(const HaproxySection& one, const HaproxyChecks& checks, DraftGroup& group) {
-    const Election& by = election_of(one);
+    const Election& by = election_of(checks);
     group.comment = fmt::format(
         "only the primary passes the check: defaults of {} elect the next one", by.name);
     group.policy = "primary_replica";

@@ -95,6 +95,14 @@ const std::map<std::string, Role>& roles() {
   return table;
 }
 
+/// Returns a path as `roles` lists it: without its query and its last slash.
+std::string endpoint_of(const std::string& path) {
+  std::string endpoint = plain(path.substr(0, path.find('?')));
+  if (endpoint.starts_with("/webhdfs/v1")) return "/webhdfs/v1";
+  while (endpoint.size() > 1 && endpoint.back() == '/') endpoint.pop_back();
+  return endpoint;
+}
+
 Passes other(Passes passes) {
   return passes == Passes::all        ? Passes::all
          : passes == Passes::replicas ? Passes::primary
@@ -144,6 +152,7 @@ bool HaproxyCheck::take_option(const ConfigLine& line, std::size_t at) {
   // Rules stay that belong to it; those of another check do not (tried with HAProxy 2.6).
   if (by != found->second) *this = {};
   by = found->second;
+  option = found->first;
   if (by == By::http) path = path_in(line, at + 1);
   return true;
 }
@@ -161,12 +170,13 @@ void HaproxyCheck::take_rule(const ConfigLine& line) {
     if (const std::string given = value_of("port"); !given.empty()) port = given;
     over_tls = over_tls || std::any_of(line.begin(), line.end(),
                                        [](const ConfigWord& word) { return word.text == "ssl"; });
-  } else if (what == "send" && line[0].text == "tcp-check" && line.size() > 2) {
+  } else if (what.starts_with("send") && line[0].text == "tcp-check" && line.size() > 2) {
+    const std::string& text = line[2].text;
+    sent += plain(text);
     // HTTP by hand: "GET /primary HTTP/1.0".
-    const std::string& sent = line[2].text;
-    const std::size_t from = sent.find(" /");
-    if (from != std::string::npos && sent.find(" HTTP/", from) != std::string::npos) {
-      path = sent.substr(from + 1, sent.find(' ', from + 1) - from - 1);
+    const std::size_t from = text.find(" /");
+    if (from != std::string::npos && text.find(" HTTP/", from) != std::string::npos) {
+      path = text.substr(from + 1, text.find(' ', from + 1) - from - 1);
     }
   } else if (what == "send" && !value_of("uri").empty()) {
     path = value_of("uri");
@@ -188,6 +198,38 @@ void HaproxyCheck::take_rule(const ConfigLine& line) {
   }
 }
 
+bool HaproxyCheck::applies(const ConfigLine& rule) const {
+  return by == (rule[0].text == "http-check" ? By::http : By::tcp);
+}
+
+HaproxyCheck::Product HaproxyCheck::product() const {
+  if (option == "redis-check") return Product::redis;
+  if (option == "pgsql-check") return Product::postgresql;
+  if (option == "mysql-check") return Product::mysql;
+  if (by == By::protocol && option != "external-check") return Product::other;
+  std::string dialogue = sent;
+  for (const Expected& one : expected) dialogue += " " + one.text;
+  // `clustercheck` answers "Percona XtraDB Cluster Node is synced."
+  if (contains_any(dialogue + plain(path), {"nodeissynced", "clustercheck", "galera", "wsrep"})) {
+    return Product::galera;
+  }
+  if (!path.empty()) {
+    const auto role = roles().find(endpoint_of(path));
+    if (role == roles().end()) return Product::unknown;
+    return role->second.passes == Passes::active ? Product::other : Product::postgresql;
+  }
+  // In hexadecimal: "ismaster" and "isMaster"; "pg_is_in_recovery".
+  if (contains_any(dialogue, {"69736d6173746572", "69734d6173746572", "ismaster"})) {
+    return Product::mongodb;
+  }
+  if (contains_any(dialogue, {"70675f69735f696e5f7265636f76657279", "pg_is_in_recovery"})) {
+    return Product::postgresql;
+  }
+  return contains_any(dialogue, {"inforeplication", "role:master", "role:slave", " pong"})
+             ? Product::redis
+             : Product::unknown;
+}
+
 Passes HaproxyCheck::passes(const std::string& checked_port) const {
   for (const Expected& one : expected) {
     if (one.status) continue;
@@ -195,11 +237,8 @@ Passes HaproxyCheck::passes(const std::string& checked_port) const {
     if (who != Passes::all) return one.denied ? other(who) : who;
   }
   if (path.empty()) return Passes::all;
-  const std::size_t query = std::min(path.find('?'), path.size());
-  if (path.find("standbyok", query) != std::string::npos) return Passes::all;
-  std::string asked = plain(path.substr(0, query));
-  if (asked.rfind("/webhdfs/v1", 0) == 0) asked = "/webhdfs/v1";
-  while (asked.size() > 1 && asked.back() == '/') asked.pop_back();
+  if (path.find("standbyok", path.find('?')) != std::string::npos) return Passes::all;
+  std::string asked = endpoint_of(path);
   // Patroni answers on this port, at "/" as at "/primary".
   const std::string& at = port.empty() ? checked_port : port;
   if (asked == "/" && at == "8008") asked = "/primary";

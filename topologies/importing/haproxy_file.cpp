@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -25,16 +26,19 @@ class Reader {
       if (begin_section(line)) continue;
       if (in_ == In::check) {
         read_check_section(line);
-      } else if (in_ != In::other) {
+      } else if (in_ != In::other && is_allowed_here(line)) {
         read_keyword(line, in_ == In::defaults ? defaults_ : file_.sections.back().settings);
       }
     }
+    end_section();
     file_.mark = values_.mark();
     for (HaproxySection& section : file_.sections) {
       // What is used by default comes last, wherever it stands.
       const ConfigWord& last = section.settings.default_backend;
-      if (last.text.empty() || section.kind == HaproxySection::Kind::backend) continue;
-      section.uses.push_back({last, {}});
+      if (!last.text.empty() && section.kind != HaproxySection::Kind::backend) {
+        section.uses.push_back({last, {}});
+      }
+      drop_unreached_rules(section);
     }
     return std::move(file_);
   }
@@ -44,6 +48,12 @@ class Reader {
 
   bool begin_section(const ConfigLine& line) {
     const std::string& word = line[0].text;
+    const bool frontend = word == "frontend";
+    const bool is_proxy = frontend || word == "backend" || word == "listen";
+    if (!is_proxy && !is_other_section(word) && word != "healthcheck" && word != "defaults") {
+      return false;
+    }
+    end_section();
     if (is_other_section(word)) {
       in_ = In::other;
       return true;
@@ -60,8 +70,6 @@ class Reader {
       named_ = line.size() > 1 && line[1].text != "from" ? line[1].text : "";
       return true;
     }
-    const bool frontend = word == "frontend";
-    if (!frontend && word != "backend" && word != "listen") return false;
     in_ = In::proxy;
     keep_named();
     HaproxySection section;
@@ -74,6 +82,83 @@ class Reader {
     if (line.size() > 2 && line[2].text != "from") read_binds(line[2], section);
     file_.sections.push_back(std::move(section));
     return true;
+  }
+
+  /// Applies the rules of checks, which may stand before their option, and drops what needs HTTP.
+  void end_section() {
+    if (in_ != In::defaults && in_ != In::proxy) return;
+    HaproxyCheck& check = (in_ == In::defaults ? defaults_ : file_.sections.back().settings).check;
+    for (const ConfigLine& rule : std::exchange(rules_, {})) {
+      if (check.applies(rule)) {
+        check.take_rule(rule);
+        continue;
+      }
+      const char* const option = rule[0].text == "http-check" ? "httpchk" : "tcp-check";
+      remarks_.add(
+          rule[0].place,
+          fmt::format("HAProxy ignores the '{}' rules of {{}} without 'option {}': left out",
+                      rule[0].text, option),
+          in_ == In::proxy ? file_.sections.back().name.text : "defaults",
+          fmt::format("write option {} in {{}}", option));
+    }
+    if (in_ == In::proxy) drop_what_needs_http(file_.sections.back());
+  }
+
+  /// The first rule that matches decides (Configuration Manual 2.6, `use_backend`).
+  void drop_unreached_rules(HaproxySection& section) {
+    const auto last = std::ranges::find_if(section.uses, &HaproxySection::Use::takes_all);
+    if (last == section.uses.end()) return;
+    for (auto use = last + 1; use != section.uses.end(); ++use) {
+      if (use->backend.text == last->backend.text) continue;
+      remarks_.add(use->backend.place,
+                   "the rule for {} follows a 'use_backend' without a condition: left out",
+                   use->backend.text);
+    }
+    section.uses.erase(last + 1, section.uses.end());
+  }
+
+  /// HAProxy 2.6 warns of both, and goes on without them.
+  void drop_what_needs_http(HaproxySection& section) {
+    HaproxySettings& settings = section.settings;
+    if (!settings.tcp || section.servers.empty()) return;
+    const auto warn = [&](const char* what) {
+      remarks_.add(section.name.place,
+                   fmt::format("HAProxy ignores {} of {{}}, which is in TCP mode: left out", what),
+                   section.name.text, "write mode http in {}");
+    };
+    if (settings.cookie != HaproxySettings::Cookie::none) {
+      settings.cookie = HaproxySettings::Cookie::none;
+      warn("the 'cookie'");
+    }
+    if (settings.balance == "uri" || settings.balance == "url_param" || settings.balance == "hdr") {
+      settings.balance = "roundrobin";
+      warn("the 'balance' by URL or header");
+    }
+  }
+
+  /// Warns of a keyword that HAProxy ignores or refuses in this kind of section.
+  bool is_allowed_here(const ConfigLine& line) {
+    const std::size_t at = line[0].text == "no" && line.size() > 1 ? 1 : 0;
+    std::string keyword = line[at].text;
+    if ((keyword == "option" || keyword == "timeout") && line.size() > at + 1) {
+      keyword += " " + line[at + 1].text;
+    }
+    const AllowedSections allowed = sections_of_keyword(keyword);
+    using Kind = HaproxySection::Kind;
+    const bool is_allowed = in_ == In::defaults ? allowed.defaults
+                            : file_.sections.back().kind == Kind::frontend
+                                ? allowed.frontend
+                                : file_.sections.back().kind != Kind::backend || allowed.backend;
+    if (is_allowed) return true;
+    const char* const where = in_ == In::defaults ? "defaults"
+                              : allowed.backend   ? "frontend"
+                                                  : "backend";
+    remarks_.add(line[0].place,
+                 fmt::format("HAProxy does not use {{}} in a '{}' section: left out", where),
+                 keyword,
+                 fmt::format("move {{}} to a '{}' or 'listen' section",
+                             allowed.backend ? "backend" : "frontend"));
+    return false;
   }
 
   void keep_named() {
@@ -111,7 +196,7 @@ class Reader {
     if (word == "option" || word == "no") {
       read_option(line, settings);
     } else if (word == "http-check" || word == "tcp-check") {
-      settings.check.take_rule(line);
+      rules_.push_back(line);
     } else if (word == "timeout" || word == "contimeout" || word == "srvtimeout") {
       read_timeout(line, settings);
     } else if (word == "retries") {
@@ -238,6 +323,7 @@ class Reader {
   HaproxyValues values_;
   In in_ = In::other;
   std::string check_name_;
+  std::vector<ConfigLine> rules_;  ///< `http-check` and `tcp-check` of the current section
   HaproxySettings defaults_;
   std::string named_;  ///< the last `defaults`, if it has a name
   std::map<std::string, HaproxySettings> by_name_;
@@ -250,6 +336,20 @@ std::optional<double> HaproxySettings::timeout_s(const std::string& which) const
   const auto found = timeouts_s.find(which);
   if (found == timeouts_s.end() || !(found->second > 0)) return std::nullopt;
   return found->second;
+}
+
+HaproxyCheck::Product HaproxySection::product() const {
+  using Product = HaproxyCheck::Product;
+  if (const Product checked = settings.check.product(); checked != Product::unknown) return checked;
+  static const std::map<std::string, Product> kByPort{{"1433", Product::sql_server},
+                                                      {"3306", Product::mysql},
+                                                      {"5432", Product::postgresql},
+                                                      {"6379", Product::redis},
+                                                      {"27017", Product::mongodb}};
+  for (const HaproxyServer& server : servers) {
+    if (const auto at = kByPort.find(server.address.port); at != kByPort.end()) return at->second;
+  }
+  return Product::unknown;
 }
 
 /// A cookie that no server has a value for holds nobody (tried with HAProxy 2.6).

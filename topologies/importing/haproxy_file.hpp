@@ -44,11 +44,19 @@ struct HaproxySection {
   struct Use {
     ConfigWord backend;
     std::vector<std::string> condition;
+
+    /// A name that is computed may be that of no backend; the next rule then applies.
+    bool takes_all() const {
+      return condition.empty() && backend.text.find("%[") == std::string::npos;
+    }
   };
   std::vector<Use> uses;
   std::map<std::string, std::vector<std::string>> acls;  ///< what they test
   std::vector<HaproxyServer> servers;
 
+  /// Returns the product that the health check is written for. Only where the check does not tell,
+  /// the default port of a database does.
+  HaproxyCheck::Product product() const;
   /// By a cookie or a table.
   bool has_sticky_sessions() const;
 };

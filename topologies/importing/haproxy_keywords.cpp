@@ -35,6 +35,27 @@ bool is_harmless_keyword(const std::string& word) {
   return words.contains(word);
 }
 
+AllowedSections sections_of_keyword(const std::string& keyword) {
+  static const WordSet of_backends = words_of(
+      "balance contimeout cookie default-server hash-type http-check persist redispatch retries "
+      "retry-on srvtimeout tcp-check");
+  static const WordSet options_of_backends = words_of(
+      "allbackups external-check httpchk ldap-check mysql-check pgsql-check redis-check redispatch "
+      "smtpchk spop-check ssl-hello-chk tcp-check");
+  static const WordSet timeouts_of_backends = words_of("check connect server tunnel");
+  static const WordSet of_backends_alone =
+      words_of("appsession dispatch server server-template stick");
+  const std::string second = keyword.substr(keyword.find(' ') + 1);
+  if (of_backends.contains(keyword) ||
+      (keyword.starts_with("option ") && options_of_backends.contains(second)) ||
+      (keyword.starts_with("timeout ") && timeouts_of_backends.contains(second))) {
+    return {.frontend = false};
+  }
+  if (of_backends_alone.contains(keyword)) return {.defaults = false, .frontend = false};
+  if (keyword == "bind" || keyword == "use_backend") return {.defaults = false, .backend = false};
+  return {.backend = keyword != "default_backend"};
+}
+
 int values_of_harmless_option(const std::string& word) {
   static const WordSet none = words_of(
       "allow-0rtt check-reuse-pool check-send-proxy check-sni-auto check-via-socks4 force-sslv3 "

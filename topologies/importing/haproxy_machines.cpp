@@ -20,11 +20,10 @@ std::string process_of(const HaproxyAddress& address) {
 }  // namespace
 
 bool is_database(const HaproxySection& one) {
-  static const std::set<std::string> kPorts{"1433", "3306", "5432", "6379", "27017"};
+  using Product = HaproxyCheck::Product;
   if (one.settings.check.by == HaproxyCheck::By::database) return true;
-  return one.settings.tcp && std::ranges::any_of(one.servers, [](const auto& s) {
-           return kPorts.contains(s.address.port);
-         });
+  const Product product = one.product();
+  return one.settings.tcp && product != Product::unknown && product != Product::other;
 }
 
 HaproxyMachines::HaproxyMachines(const std::vector<HaproxySection>& sections,

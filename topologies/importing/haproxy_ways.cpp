@@ -138,15 +138,21 @@ void HaproxyWays::tell_unreached() const {
     }
   }
   for (const HaproxySection& one : sections_) {
-    const bool is_left_out = one.kind == HaproxySection::Kind::backend && !one.settings.disabled &&
-                             !reached_.contains(&one) && !tracked.contains(one.name.text) &&
+    const bool is_left_out = !one.settings.disabled && !is_inner(one) && !reached_.contains(&one) &&
+                             !tracked.contains(one.name.text) &&
                              std::any_of(one.servers.begin(), one.servers.end(), serves);
     if (!is_left_out) continue;
-    remarks_.add(one.name.place, "no request reaches {}: left out", one.name.text);
+    remarks_.add(
+        one.name.place,
+        one.kind == HaproxySection::Kind::backend
+            ? "no request reaches {}: left out"
+            : "HAProxy sends all requests of {} to another backend: its servers are left out",
+        one.name.text);
   }
 }
 
-void HaproxyWays::follow_servers(const HaproxySection& one, Found& found) {
+void HaproxyWays::follow_backend(const HaproxySection& one, Found& found) {
+  if (!found.seen.insert(&one).second) return;
   std::set<const HaproxySection*> pools;
   bool own = false;
   bool whole = true;  // each of them is a server, or stands for one pool
@@ -178,8 +184,10 @@ void HaproxyWays::follow_servers(const HaproxySection& one, Found& found) {
 }
 
 void HaproxyWays::follow(const HaproxySection& one, Found& found) {
-  if (!found.seen.insert(&one).second) return;
-  follow_servers(one, found);
+  if (!found.followed.insert(&one).second) return;
+  const bool keeps_requests = one.uses.empty() || !one.uses.back().takes_all() ||
+                              backend(one.uses.back().backend.text) == nullptr;
+  if (keeps_requests) follow_backend(one, found);
   for (std::size_t i = 0; i < one.uses.size(); ++i) {
     const HaproxySection::Use& use = one.uses[i];
     if (use.backend.text.find("%[") != std::string::npos) {
@@ -197,11 +205,11 @@ void HaproxyWays::follow(const HaproxySection& one, Found& found) {
     }
     const std::optional<HaproxyLeft> left = haproxy_left(one, use);
     if (!left || !is_about_all(*left)) {
-      follow(*to, found);
+      follow_backend(*to, found);
     } else if (left->too_few) {
       stand_in(use, *left, found);
     } else {
-      follow(*to, found);
+      follow_backend(*to, found);
       // What comes by default stands in for it, and has nothing else to do if the rule takes all.
       const HaproxySection::Use& last = one.uses.back();
       if (i + 1 < one.uses.size() && last.condition.empty()) stand_in(last, *left, found);
@@ -225,7 +233,7 @@ void HaproxyWays::follow_computed(const HaproxySection::Use& use, Found& found) 
   for (const HaproxySection& other : sections_) {
     if (other.kind == HaproxySection::Kind::backend && !other.settings.disabled &&
         matches(pattern, other.name.text)) {
-      follow(other, found);
+      follow_backend(other, found);
     }
   }
 }

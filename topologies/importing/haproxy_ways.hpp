@@ -36,13 +36,16 @@ class HaproxyWays {
  private:
   /// What one frontend leads to.
   struct Found {
-    std::set<const HaproxySection*> seen;  ///< requests go there
-    std::set<const HaproxySection*> used;  ///< in place of another, or as a part of it
+    std::set<const HaproxySection*> followed;  ///< their rules were applied
+    std::set<const HaproxySection*> seen;      ///< requests go there
+    std::set<const HaproxySection*> used;      ///< in place of another, or as a part of it
     std::vector<const HaproxySection*> to;
     std::map<const HaproxySection*, std::vector<const HaproxySection*>> stands_in;
   };
+  /// Follows requests that arrive at the address of a section.
   void follow(const HaproxySection& one, Found& found);
-  void follow_servers(const HaproxySection& one, Found& found);
+  /// Follows requests to the servers of a section. The rules of a `listen` do not apply to them.
+  void follow_backend(const HaproxySection& one, Found& found);
   /// All that a rule with "%[…]" may name.
   void follow_computed(const HaproxySection::Use& use, Found& found);
   void stand_in(const HaproxySection::Use& use, const HaproxyLeft& left, Found& found);

@@ -224,6 +224,9 @@ std::optional<double> take_number(std::string_view& text, DecimalMark mark) {
     for (++at; is_figure_at(text, at); ++at) figures += text[at];
   }
   if (at == begin) return std::nullopt;
+  // "51.", as Fortran and NumPy write it.
+  const bool ends_with_mark = at + 1 == text.size() && text[at] == decimal;
+  if (ends_with_mark && figures.find('.') == std::string::npos) ++at;
   if (at < text.size() && (text[at] == 'e' || text[at] == 'E')) {
     const bool sign = at + 1 < text.size() && (text[at + 1] == '-' || text[at + 1] == '+');
     if (is_figure_at(text, at + (sign ? 2 : 1))) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
 #include "studies/cli/summary/teller.hpp"
 
 namespace nines::cli {
@@ -27,7 +28,7 @@ std::string runs_of(const Teller& teller) {
 
 SummaryLine next_line(const Teller& teller) {
   const Wording& say = teller.say;
-  const std::string& file = teller.options.file;
+  const std::string file = shell_path(teller.options.file);
   const bool has_single_point = std::ranges::any_of(
       teller.services, [](const auto* s) { return !single_points_of(*s).empty(); });
   const std::string text = has_single_point

@@ -1,0 +1,30 @@
+// The editors of the property sheet: a list for a key with fixed words, else a line of text.
+#pragma once
+
+#include <QStyledItemDelegate>
+
+#include "gui/forms/property_sheet.hpp"
+
+namespace nines::gui {
+
+class ValueDelegate final : public QStyledItemDelegate {
+ public:
+  explicit ValueDelegate(PropertySheet& sheet) : QStyledItemDelegate(&sheet), sheet_(sheet) {}
+
+  QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem& option,
+                        const QModelIndex& index) const override;
+  void setEditorData(QWidget* editor, const QModelIndex& index) const override;
+  void setModelData(QWidget* editor, QAbstractItemModel* model,
+                    const QModelIndex& index) const override;
+
+ protected:
+  bool eventFilter(QObject* editor, QEvent* event) override;
+
+ private:
+  /// Returns whether the event was Tab or Shift+Tab.
+  bool handle_tab(QEvent* event) const;
+
+  PropertySheet& sheet_;
+};
+
+}  // namespace nines::gui
