@@ -184,7 +184,7 @@ class RoleFinder {
     if (asked_.periods == "outages") {
       if (!roles_.failed) roles_.failed = roles_.begun;
       roles_.begun.reset();
-    } else if (asked_.periods.empty() && !outages && !roles_.life && !roles_.repair &&
+    } else if (asked_.periods.empty() && !outages && !names_lifetimes() && !roles_.repair &&
                !roles_.begun && !roles_.removed && !roles_.restored) {
       // "failed" and "end" bound an outage; "from" and "to" may bound anything.
       outages = roles_.failed ? !first(Role::begun) || first(Role::begun) == roles_.failed
@@ -203,6 +203,10 @@ class RoleFinder {
     if (!roles_.failed && !roles_.removed) roles_.removed = first(Role::removed);
     if (roles_.removed == roles_.begun) roles_.removed.reset();
     if (roles_.begun && !roles_.failed && !roles_.removed) roles_.begun.reset();
+  }
+
+  bool names_lifetimes() const {
+    return roles_.life || !plainest(Role::life, may_be_times, kVague - 1).empty();
   }
 
   /// Returns the column "Time" that stands beside "Recovery time" in the problems of Zabbix.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <numeric>
+#include <span>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -203,6 +204,14 @@ bool has_word(const std::vector<std::string>& words, std::initializer_list<std::
   });
 }
 
+bool only_qualify_a_time(std::span<const std::string> words) {
+  return std::ranges::all_of(words, [](const std::string& word) {
+    return seconds_of_unit(word) ||
+           has_word({word}, {"age", "time", "date", "at", "of", "on", "in", "left", "late",
+                             "delayed", "study", "operating", "alter", "bei", "연령", "나이"});
+  });
+}
+
 /// "hours", "days": a heading that is a unit and no more.
 bool is_unit_alone(const std::vector<std::string>& words) {
   return words.size() == 1 && words[0].size() > 2 && words[0] != "year" && words[0] != "day" &&
@@ -225,12 +234,19 @@ int rank_as(Role role, const std::vector<std::string>& words) {
     for (const std::string& word : words) whole += word;
     return rank_of_phrase(role, whole);
   }
+  const std::span<const std::string> all(words);
   int best = 0;
   const auto take = [&](int rank) { best = rank > 0 && (best == 0 || rank < best) ? rank : best; };
   for (std::size_t i = 0; i < words.size(); ++i) {
     std::string phrase;
     for (std::size_t j = i; j < std::min(i + 5, words.size()); ++j) {
       phrase += words[j];
+      // Unlike "exit age", "exit code" and "log entry" name no times.
+      const bool is_common_word = role == Role::entry || phrase == "exit";
+      if (is_common_word &&
+          !(only_qualify_a_time(all.first(i)) && only_qualify_a_time(all.subspan(j + 1)))) {
+        continue;
+      }
       take(rank_of_phrase(role, phrase));
       if (const std::string base = without_ending(phrase); !base.empty()) {
         take(rank_of_phrase(role, base));

@@ -87,6 +87,16 @@ TEST(LifetimeTable, NamesAnEntryThatItCannotUse) {
                   "'observed_since' may say when observation began, and is not used"));
 }
 
+TEST(LifetimeTable, DoesNotTakeOtherColumnsForEntriesOrOutages) {
+  for (const char* text :
+       {"uptime_days,exit_code\n10,137\n20,2\n30,139\n", "age_days,entry_level\n10,3\n20,2\n30,5\n",
+        "age_days,failed,last_seen\n10,2024-01-05,2024-01-06\n"
+        "20,2024-02-05,2024-02-06\n30,2024-03-05,2024-03-06\n"}) {
+    EXPECT_EQ(days(text), "10! 20! 30!") << text;
+    EXPECT_EQ(told(text), "") << text;
+  }
+}
+
 TEST(LifetimeTable, CountsOpenIncidentsAsCensored) {
   for (const char* text :
        {"opened,resolved\n2024-03-01 10:00,2024-03-01 10:40\n2024-03-01 11:00,\n"
