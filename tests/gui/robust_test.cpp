@@ -107,6 +107,9 @@ TEST_F(Robust, EveryControlHasANameForThoseWhoCannotSeeIt) {
 }
 
 TEST_F(Robust, ShortcutsAreThereAndUnique) {
+  // The keys that step through a playback exist only while there is one.
+  window().open_library("web-shop");
+  ASSERT_TRUE(window().playback().begin());
   std::map<QString, QString> taken;
   std::set<std::string> without;
   for (const auto& [name, action] : window().actions()) {
