@@ -3,17 +3,17 @@ add_library(nines_engine STATIC
   base/check.cpp base/cores.cpp base/deadline.cpp
   base/json.cpp
   base/text.cpp
-  chance/arithmetic.cpp
-  chance/composed.cpp chance/distribution.cpp chance/empirical.cpp
-  chance/lanes.cpp
-  chance/random.cpp
-  chance/response.cpp
-  chance/within.cpp
+  random/arithmetic.cpp
+  random/composed.cpp random/distribution.cpp random/empirical.cpp
+  random/lanes.cpp
+  random/random.cpp
+  random/response.cpp
+  random/within.cpp
   contract/builder.cpp contract/held_still.cpp
   contract/state.cpp
-  measure/interval.cpp
-  measure/sketch.cpp
-  measure/spans.cpp
+  statistics/interval.cpp
+  statistics/sketch.cpp
+  statistics/spans.cpp
   run/addresses.cpp
   run/blocks.cpp
   run/fluids.cpp
@@ -23,11 +23,11 @@ add_library(nines_engine STATIC
 # The loop of all events: else up to 3 % of speed hang on how long the functions before it are.
 set_source_files_properties(run/simulate.cpp PROPERTIES COMPILE_OPTIONS "-falign-functions=64")
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-  target_sources(nines_engine PRIVATE chance/lanes_avx2.cpp chance/lanes_avx512.cpp)
-  set_source_files_properties(chance/lanes_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
-  set_source_files_properties(chance/lanes_avx512.cpp PROPERTIES  # GCC bug 105593
+  target_sources(nines_engine PRIVATE random/lanes_avx2.cpp random/lanes_avx512.cpp)
+  set_source_files_properties(random/lanes_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
+  set_source_files_properties(random/lanes_avx512.cpp PROPERTIES  # GCC bug 105593
     COMPILE_OPTIONS "-mavx512f;-mavx512dq;$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
-  set_source_files_properties(chance/lanes.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
+  set_source_files_properties(random/lanes.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
 endif()
 target_link_libraries(nines_engine PUBLIC nines_flags fmt::fmt Threads::Threads
   PRIVATE ${SLEEF_LIBRARY} TBB::tbb)

@@ -9,27 +9,27 @@ add_library(nines_charts STATIC
   charts/draw.hpp
   charts/figures.cpp
   charts/study_figures.cpp
-  look/phrases.cpp
-  look/theme.cpp
-  look/words.cpp)
+  style/phrases.cpp
+  style/theme.cpp
+  style/words.cpp)
 target_link_libraries(nines_charts PUBLIC nines_studies Qt6::Widgets Qt6::Charts Qt6::Svg
   Qt6::PrintSupport PRIVATE nines_quick)
 # The words signals and slots belong to the floors below.
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 
 # What a person changes by drawing, as edits of the document: without Qt.
-file(GLOB sources CONFIGURE_DEPENDS drawing/*.cpp)
-add_library(nines_drawing STATIC ${sources})
-target_link_libraries(nines_drawing PUBLIC nines_table PRIVATE nines_quick)
-set_target_properties(nines_drawing PROPERTIES AUTOMOC OFF AUTORCC OFF)
+file(GLOB sources CONFIGURE_DEPENDS editing/*.cpp)
+add_library(nines_editing STATIC ${sources})
+target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
+set_target_properties(nines_editing PROPERTIES AUTOMOC OFF AUTORCC OFF)
 
 # Headers are listed for the sake of moc.
 file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
-  diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp look/*.?pp plan/*.?pp playback/*.?pp
+  diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
   results/*.?pp start/*.?pp work/*.?pp)
-list(FILTER sources EXCLUDE REGEX "/look/(phrases|theme|words)\\.")  # of the charts
+list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|words)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} icons.qrc)
-target_link_libraries(nines_gui PUBLIC nines_charts nines_cli nines_drawing PRIVATE nines_quick)
+target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.
 if(Qt6LinguistTools_FOUND)

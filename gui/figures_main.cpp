@@ -14,7 +14,7 @@
 #include "gui/charts/draw.hpp"
 #include "gui/charts/study_figures.hpp"
 #include "studies/study/continuity.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 
 namespace {
 

@@ -6,10 +6,10 @@
 #include <QFileInfo>
 #include <QFontMetrics>
 
-#include "gui/look/icons.hpp"
 #include "gui/main_window.hpp"
+#include "gui/style/icons.hpp"
 #include "gui/work/export.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 
 namespace {
 

@@ -15,11 +15,11 @@
 #include <QToolTip>
 
 #include "gui/compare/what_if_menu.hpp"
-#include "gui/look/icons.hpp"
-#include "gui/look/phrases.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/icons.hpp"
+#include "gui/style/phrases.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 #include "topologies/document/document.hpp"
 
 namespace nines::gui {

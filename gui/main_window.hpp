@@ -27,13 +27,13 @@
 #include "gui/lessons/last_page.hpp"
 #include "gui/lessons/lesson_flow.hpp"
 #include "gui/lessons/lessons_page.hpp"
-#include "gui/look/texts.hpp"
 #include "gui/plan/plan_page.hpp"
 #include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
 #include "gui/results/room_view.hpp"
+#include "gui/results/structure_panel.hpp"
 #include "gui/start/start_page.hpp"
-#include "gui/work/structure_panel.hpp"
+#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 

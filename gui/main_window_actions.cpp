@@ -6,8 +6,8 @@
 #include <QMenuBar>
 #include <QMessageBox>
 
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 
 namespace nines::gui {

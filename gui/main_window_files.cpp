@@ -14,8 +14,8 @@
 #include <QPrinter>
 #include <QPushButton>
 
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
+#include "gui/style/words.hpp"
 #include "gui/work/export.hpp"
 #include "topologies/importing/import.hpp"
 #include "topologies/loading/load.hpp"

@@ -11,9 +11,9 @@
 #include <QTabBar>
 #include <QToolTip>
 
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
-#include "studies/cli/output.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/output.hpp"
 
 namespace nines::gui {
 namespace {

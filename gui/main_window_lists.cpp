@@ -1,9 +1,9 @@
 // What the main window tells as tables: problems, and the outline of all there is.
 #include <algorithm>
 
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
 #include "gui/results/figures_table.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/document/document.hpp"
 
 #include <QHeaderView>

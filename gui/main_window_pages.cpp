@@ -6,10 +6,10 @@
 #include <QTabBar>
 #include <QToolButton>
 
-#include "gui/look/icons.hpp"
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
 #include "gui/results/figures_table.hpp"
+#include "gui/style/icons.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -77,8 +77,8 @@ fuzz() {
 
 timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
 timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
-  reference_tests solver_tests models_tests studies_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
-  verdict_tests drawing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
+  reference_tests solver_tests models_tests estimate_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
+  verdict_tests editing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
 timed "statistics, studies, commands, front end, installation" suite build/release \
   -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'
@@ -87,7 +87,7 @@ if [ "$long" = yes ]; then timed "coverage of the intervals" suite build/release
 watched=debug programs="engine_tests blocks_tests topologies_tests" labels='engine|topologies'
 if [ "$long" = yes ]; then
   watched=undefined labels+='|studies|cli|gui'
-  programs+=" nines nines-gui drawing_tests study_tests cli_tests gui_tests lesson_tests"
+  programs+=" nines nines-gui editing_tests study_tests cli_tests gui_tests lesson_tests"
 fi
 # That of threads is mostly one file: by itself it would leave a core idle.
 build tsan "blocks_tests $([ "$long" = no ] || echo study_tests)" --preset tsan &

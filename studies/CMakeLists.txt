@@ -1,13 +1,13 @@
 # Many questions of a model, and the command line.
 set(version_header ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 set(write_version ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION}
-  -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
+  -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/version/version.cmake)
 execute_process(COMMAND ${write_version})  # for tools that read the sources before a build
 add_custom_target(nines_version COMMAND ${write_version} BYPRODUCTS ${version_header} VERBATIM)
-set_source_files_properties(version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp fit/*.cpp purchase/*.cpp run/*.cpp store/*.cpp study/*.cpp)
-list(FILTER sources EXCLUDE REGEX "/nines\\.cpp$")  # of the library below
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*.cpp run/*.cpp
+  playback/*.cpp uncertainty/*.cpp study/*.cpp plan/*.cpp purchase/*.cpp fit/*.cpp)
 # Rare-event sampling spends its time here: optimised in full.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
 add_library(nines_rare_events OBJECT ${rare_events})
@@ -16,7 +16,7 @@ add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_topologies PRIVATE SQLite::SQLite3
   nines_quick)
 add_dependencies(nines_studies nines_version)
-target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version.hpp
+target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp
 if(MPI_CXX_FOUND)
   # The headers are not ours to keep free of warnings.
   target_compile_definitions(nines_studies PRIVATE NINES_WITH_MPI OMPI_SKIP_MPICXX)
@@ -58,10 +58,15 @@ file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
 add_library(nines_lesson STATIC ${sources})
 target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_quick)
 
-file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp cli/lesson/*.cpp cli/purchase/*.cpp cli/summary/*.cpp)
+# Text, JSON, CSV, HTML and SVG, for the command line and the GUI.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS report/*.cpp)
+add_library(nines_report STATIC ${sources})
+target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_quick)
+
+file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_lesson nines_table PRIVATE CLI11::CLI11 nines_quick)
+target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_quick)
 
 add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli)

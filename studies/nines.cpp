@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/figures.hpp"
+#include "studies/estimate/figures.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 

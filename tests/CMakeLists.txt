@@ -77,8 +77,8 @@ if(NINES_BENCHMARKS)
 endif()
 
 nines_test(engine_tests LABEL engine
-  SOURCES engine/calendar_test.cpp engine/chance_test.cpp engine/contract_test.cpp
-    engine/cores_test.cpp engine/fluids_test.cpp engine/measure_test.cpp
+  SOURCES engine/calendar_test.cpp engine/random_test.cpp engine/contract_test.cpp
+    engine/cores_test.cpp engine/fluids_test.cpp engine/statistics_test.cpp
   LIBRARIES nines_solver nines_reference)
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.
 nines_test(solver_tests LABEL solver SOURCES engine/explore_test.cpp
@@ -110,31 +110,31 @@ endforeach()
 nines_test(blocks_tests LABEL engine SOURCES engine/blocks_test.cpp LIBRARIES nines_engine)
 nines_test(topologies_tests AT_ONCE LABEL topologies
   SOURCES topologies/bad_test.cpp topologies/broken_test.cpp topologies/import_haproxy_test.cpp
-    topologies/import_hints_test.cpp topologies/language_test.cpp topologies/sources_test.cpp topologies/table_test.cpp
+    topologies/import_hints_test.cpp topologies/language_test.cpp topologies/sources_test.cpp topologies/csv_test.cpp
     topologies/text_test.cpp topologies/warnings_test.cpp topologies/what_if_test.cpp typing.cpp
   LIBRARIES nines_topologies)
 nines_test(tidy_tests LABEL tidy SOURCES tidy/floors_test.cpp)
-nines_test(studies_tests LABEL experiments SOURCES studies/by_run_test.cpp studies/compare_test.cpp studies/rare_events_designs_test.cpp studies/rare_events_mechanisms_test.cpp studies/rare_events_test.cpp studies/campaign_test.cpp studies/fit_table_test.cpp studies/fit_test.cpp studies/hardy_test.cpp
-    studies/random_sources_test.cpp studies/rare_causes_test.cpp studies/seldom_test.cpp studies/stopping_test.cpp
-    studies/decision_test.cpp studies/money_test.cpp
+nines_test(estimate_tests LABEL experiments SOURCES studies/estimate/by_run_test.cpp studies/run/compare_test.cpp studies/rare_events/designs_test.cpp studies/rare_events/mechanisms_test.cpp studies/rare_events/rare_events_test.cpp studies/estimate/campaign_test.cpp studies/fit/table_test.cpp studies/fit/fit_test.cpp studies/estimate/hardy_test.cpp
+    studies/rare_events/random_sources_test.cpp studies/rare_events/rare_causes_test.cpp studies/estimate/undersampled_test.cpp studies/run/stopping_test.cpp
+    studies/estimate/decision_test.cpp studies/estimate/money_test.cpp
   LIBRARIES nines_cli nines_library nines_reference)
-add_dependencies(studies_tests nines)
+add_dependencies(estimate_tests nines)
 nines_test(study_tests LABEL studies
-  SOURCES studies/bad_study_test.cpp studies/plan_load_test.cpp studies/plan_test.cpp
-    studies/playback_test.cpp studies/store_test.cpp typing.cpp
+  SOURCES studies/study/bad_study_test.cpp studies/plan/plan_load_test.cpp studies/plan/plan_test.cpp
+    studies/playback/playback_test.cpp studies/study/store_test.cpp typing.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 nines_test(purchase_tests LABEL reference
-  SOURCES studies/purchase_test.cpp studies/plan_command_test.cpp LIBRARIES nines_cli)
+  SOURCES studies/purchase/purchase_test.cpp studies/plan/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
-  SOURCES studies/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
-nines_test(verdict_tests LABEL reference SOURCES studies/consistency_test.cpp studies/verdicts_test.cpp
+  SOURCES studies/lesson/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
+nines_test(verdict_tests LABEL reference SOURCES studies/report/consistency_test.cpp studies/report/verdicts_test.cpp
   LIBRARIES nines_cli nlohmann_json::nlohmann_json)
 add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival
-  SOURCES studies/continuity_test.cpp studies/survival_test.cpp
+  SOURCES studies/study/continuity_test.cpp studies/study/survival_test.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 add_dependencies(survival_tests nines)
 # A Slurm of one machine, where its daemons are installed and may run.
@@ -171,14 +171,14 @@ set_tests_properties(manual PROPERTIES LABELS install TIMEOUT 900 COST 100)
 add_test(NAME workflow COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
 set_tests_properties(workflow PROPERTIES LABELS install TIMEOUT 120)
-nines_test(cli_tests LABEL cli SOURCES studies/cli_test.cpp studies/program_test.cpp
+nines_test(cli_tests LABEL cli SOURCES studies/cli/cli_test.cpp studies/cli/program_test.cpp
   LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests nines)
-nines_test(coverage_tests LABEL long SOURCES studies/coverage_test.cpp LIBRARIES nines_studies)
+nines_test(coverage_tests LABEL long SOURCES studies/estimate/coverage_test.cpp LIBRARIES nines_studies)
 
 if(NINES_GUI)
-  nines_test(drawing_tests AT_ONCE LABEL gui SOURCES gui/building_test.cpp gui/drawing_test.cpp
-    gui/table_test.cpp LIBRARIES nines_drawing)
+  nines_test(editing_tests AT_ONCE LABEL gui SOURCES gui/building_test.cpp gui/editing_test.cpp
+    gui/layout_test.cpp LIBRARIES nines_editing)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
   # The window for the scripts of figures/varied.
@@ -186,7 +186,7 @@ if(NINES_GUI)
   target_link_libraries(nines_driven PRIVATE nines_driver)
   add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/file_on_disk_test.cpp
     gui/keyboard_test.cpp gui/korean_test.cpp gui/lesson_test.cpp
-    gui/look_test.cpp gui/main.cpp gui/meeting_test.cpp gui/plan_test.cpp gui/robust_test.cpp
+    gui/style_test.cpp gui/main.cpp gui/meeting_test.cpp gui/plan_test.cpp gui/robust_test.cpp
     gui/run_test.cpp gui/shown_test.cpp)
   target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)

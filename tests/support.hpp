@@ -7,8 +7,10 @@
 
 #include <gtest/gtest.h>
 
-#include "studies/campaign.hpp"
-#include "studies/estimates.hpp"
+#include "studies/estimate/campaign.hpp"
+#include "studies/estimate/estimates.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/effort.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"

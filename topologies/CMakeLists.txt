@@ -5,7 +5,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS parts.yaml)
 configure_file(nines_parts.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_parts.hpp @ONLY)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/table/")
+list(FILTER sources EXCLUDE REGEX "/layout/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp PkgConfig::gvc
   nines_quick)
@@ -16,9 +16,9 @@ set_source_files_properties(document/library.cpp PROPERTIES COMPILE_DEFINITIONS
 NINES_DATA_DIRECTORY=\"${CMAKE_INSTALL_FULL_DATAROOTDIR}/nines\"")
 
 # Where a drawing has its parts: for the front end and for reports.
-file(GLOB sources CONFIGURE_DEPENDS table/*.cpp)
-add_library(nines_table STATIC ${sources})
-target_link_libraries(nines_table PUBLIC nines_topologies PRIVATE nines_quick)
+file(GLOB sources CONFIGURE_DEPENDS layout/*.cpp)
+add_library(nines_layout STATIC ${sources})
+target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_quick)
 
 install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)
 install(FILES topology.schema.json DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)

@@ -16,9 +16,9 @@
 #include <vector>
 
 #include "engine/base/ids.hpp"
-#include "engine/chance/distribution.hpp"
 #include "engine/contract/random_sources.hpp"
 #include "engine/contract/state.hpp"
+#include "engine/random/distribution.hpp"
 
 namespace nines {
 

@@ -5,7 +5,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
-#include "engine/chance/random.hpp"
+#include "engine/random/random.hpp"
 
 namespace nines {
 namespace {

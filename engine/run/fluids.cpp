@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "engine/chance/arithmetic.hpp"
+#include "engine/random/arithmetic.hpp"
 
 namespace nines {
 

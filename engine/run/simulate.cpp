@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
-#include "engine/chance/random.hpp"
+#include "engine/random/random.hpp"
 #include "engine/run/addresses.hpp"
 #include "engine/run/fluids.hpp"
 

@@ -10,13 +10,13 @@
 #include <stdexcept>
 #include <vector>
 
-#include "engine/chance/lanes.hpp"
 #include "engine/contract/model.hpp"
-#include "engine/measure/observer.hpp"
+#include "engine/random/lanes.hpp"
 #include "engine/run/addresses.hpp"
 #include "engine/run/calendar.hpp"
 #include "engine/run/draw_hook.hpp"
 #include "engine/run/memo.hpp"
+#include "engine/statistics/observer.hpp"
 
 namespace nines {
 

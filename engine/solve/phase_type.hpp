@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/chance/distribution.hpp"
+#include "engine/random/distribution.hpp"
 
 namespace nines {
 

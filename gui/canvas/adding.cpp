@@ -6,8 +6,8 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
-#include "gui/drawing/building.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/building.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,7 +6,7 @@
 #include <QGraphicsLineItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "gui/document/document.hpp"
 #include "gui/document/problems.hpp"
-#include "gui/drawing/next_step.hpp"
-#include "gui/look/style.hpp"
+#include "gui/editing/next_step.hpp"
+#include "gui/style/style.hpp"
 
 namespace nines::gui {
 

@@ -4,9 +4,9 @@
 #include <QMimeData>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/look/icons.hpp"
-#include "gui/look/poster_controls.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/icons.hpp"
+#include "gui/style/poster_controls.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/document/names.hpp"
 
 namespace nines::gui {

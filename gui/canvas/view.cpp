@@ -10,7 +10,7 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/rows.hpp"
+#include "studies/estimate/rows.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,10 +5,9 @@
 #include <string>
 #include <vector>
 
-namespace nines::gui {
+#include "gui/style/value_kinds.hpp"
 
-/// What the numbers of an axis are; ticks are written accordingly.
-enum class Quantity : unsigned char { number, time_s, share };
+namespace nines::gui {
 
 struct Axis {
   std::string title;
@@ -18,9 +17,6 @@ struct Axis {
   std::optional<double> high;
   std::vector<std::string> categories;  ///< instead of numbers, at 0, 1, 2 …
 };
-
-/// Which colour a part has: by meaning, not by number.
-enum class Role : unsigned char { first, second, third, fourth, good, bad, muted };
 
 struct Line {
   std::string name;

@@ -27,7 +27,7 @@
 #include <QSvgGenerator>
 
 #include "gui/charts/texts.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,7 +6,7 @@
 #include <QString>
 
 #include "gui/charts/chart.hpp"
-#include "gui/look/theme.hpp"
+#include "gui/style/theme.hpp"
 
 namespace nines::gui {
 

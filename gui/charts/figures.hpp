@@ -6,8 +6,8 @@
 #include <QString>
 
 #include "gui/charts/chart.hpp"
-#include "studies/compare.hpp"
-#include "studies/run_result.hpp"
+#include "studies/run/compare.hpp"
+#include "studies/run/run_result.hpp"
 
 namespace nines::gui {
 

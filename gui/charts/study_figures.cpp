@@ -1,5 +1,5 @@
 #include "gui/charts/study_figures.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -11,9 +11,9 @@
 
 #include "engine/base/cores.hpp"
 #include "gui/compare/compare_poster.hpp"
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/figures_table.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::gui {

@@ -8,9 +8,9 @@
 
 #include "gui/charts/chart_grid.hpp"
 #include "gui/document/document.hpp"
-#include "gui/look/poster.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/texts.hpp"
+#include "gui/style/poster.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {

@@ -5,9 +5,9 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/charts/figures.hpp"
-#include "gui/drawing/alternatives.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/alternatives.hpp"
 #include "gui/results/blocks.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

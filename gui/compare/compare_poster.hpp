@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "gui/diagram/diagram.hpp"
-#include "gui/look/poster.hpp"
-#include "studies/compare.hpp"
+#include "gui/style/poster.hpp"
+#include "studies/run/compare.hpp"
 
 namespace nines::gui {
 

@@ -5,8 +5,8 @@
 #include <QCoreApplication>
 
 #include "engine/base/lists.hpp"
-#include "gui/drawing/alternatives.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/alternatives.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/document/parts.hpp"
 
 namespace nines::gui {

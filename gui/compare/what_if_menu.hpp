@@ -6,7 +6,7 @@
 #include <QMenu>
 
 #include "gui/document/document.hpp"
-#include "gui/look/texts.hpp"
+#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 

@@ -8,7 +8,7 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/diagram/items.hpp"
-#include "gui/look/icons.hpp"
+#include "gui/style/icons.hpp"
 
 namespace nines::gui {
 

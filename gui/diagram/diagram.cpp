@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
-#include "topologies/table/rows.hpp"
+#include "gui/style/words.hpp"
+#include "topologies/layout/rows.hpp"
 
 namespace nines::gui {
 namespace {

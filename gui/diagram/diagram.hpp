@@ -8,7 +8,7 @@
 #include <QGraphicsScene>
 
 #include "gui/diagram/items.hpp"
-#include "gui/drawing/positions.hpp"
+#include "gui/editing/positions.hpp"
 
 namespace nines::gui {
 

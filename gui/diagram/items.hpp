@@ -6,9 +6,9 @@
 
 #include <QGraphicsItem>
 
-#include "gui/look/signs.hpp"
-#include "gui/look/theme.hpp"
-#include "topologies/table/table.hpp"
+#include "gui/style/signs.hpp"
+#include "gui/style/theme.hpp"
+#include "topologies/layout/table.hpp"
 
 namespace nines::gui {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "gui/diagram/diagram.hpp"
-#include "gui/look/poster.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/poster.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -9,7 +9,7 @@
 #include <QString>
 #include <QUndoStack>
 
-#include "gui/drawing/changes.hpp"
+#include "gui/editing/changes.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

@@ -9,7 +9,7 @@
 #include <QTextBlock>
 #include <QToolTip>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,7 +5,7 @@
 #include <QSyntaxHighlighter>
 
 #include "gui/document/document.hpp"
-#include "gui/look/theme.hpp"
+#include "gui/style/theme.hpp"
 
 namespace nines::gui {
 

@@ -1,8 +1,8 @@
 #include "gui/document/problems.hpp"
 
 #include "engine/base/lists.hpp"
-#include "gui/drawing/next_step.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/next_step.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 

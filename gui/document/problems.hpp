@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/document/document.hpp"
-#include "gui/drawing/mends.hpp"
+#include "gui/editing/mends.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {

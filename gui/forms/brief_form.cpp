@@ -10,10 +10,10 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/diagram/diagram.hpp"
-#include "gui/drawing/building.hpp"
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/building.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/parts.hpp"

@@ -15,7 +15,7 @@
 #include "gui/charts/figures.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/check.hpp"

@@ -7,7 +7,7 @@
 #include <QScopedValueRollback>
 
 #include "gui/forms/form.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/language/law_text.hpp"
 
 namespace nines::gui {

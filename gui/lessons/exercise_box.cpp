@@ -3,11 +3,11 @@
 #include <QHBoxLayout>
 #include <QRegularExpression>
 
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/answer.hpp"
-#include "studies/cli/lesson/words.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/lesson/words.hpp"
 
 namespace nines::gui {
 namespace {

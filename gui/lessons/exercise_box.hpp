@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "gui/look/poster.hpp"
+#include "gui/style/poster.hpp"
 #include "studies/lesson/marking.hpp"
 
 namespace nines::gui {

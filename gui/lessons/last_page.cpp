@@ -7,10 +7,10 @@
 #include <QPrinter>
 #include <QRegularExpression>
 
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/answer.hpp"
-#include "studies/cli/output.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/output.hpp"
 
 namespace nines::gui {
 

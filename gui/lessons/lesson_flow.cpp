@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 

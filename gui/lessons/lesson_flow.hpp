@@ -10,7 +10,7 @@
 #include "gui/lessons/lesson_panel.hpp"
 #include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
-#include "gui/work/structure_panel.hpp"
+#include "gui/results/structure_panel.hpp"
 
 namespace nines::gui {
 

@@ -6,9 +6,9 @@
 #include <QHBoxLayout>
 #include <QTimer>
 
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 

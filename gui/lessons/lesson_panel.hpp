@@ -12,7 +12,7 @@
 #include "gui/lessons/exercise_box.hpp"
 #include "gui/lessons/lesson_text.hpp"
 #include "gui/lessons/progress.hpp"
-#include "gui/look/texts.hpp"
+#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 

@@ -11,8 +11,8 @@
 #include <QTextBlock>
 
 #include "gui/diagram/diagram.hpp"
-#include "gui/look/words.hpp"
-#include "studies/cli/output.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/output.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

@@ -3,7 +3,7 @@
 
 #include <QTextBrowser>
 
-#include "studies/cli/lesson/sheets.hpp"
+#include "studies/report/lesson/sheets.hpp"
 
 class QPagedPaintDevice;
 

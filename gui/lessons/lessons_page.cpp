@@ -7,10 +7,10 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/lessons/lesson_panel.hpp"
-#include "gui/look/poster_controls.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
+#include "gui/style/poster_controls.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

@@ -8,8 +8,8 @@
 #include <QTimer>
 
 #include "gui/lessons/shelf.hpp"
-#include "gui/look/texts.hpp"
-#include "gui/look/theme.hpp"
+#include "gui/style/texts.hpp"
+#include "gui/style/theme.hpp"
 
 namespace nines::gui {
 

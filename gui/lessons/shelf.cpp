@@ -3,7 +3,7 @@
 #include <QSaveFile>
 
 #include "engine/base/hash.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::gui {

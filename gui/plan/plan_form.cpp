@@ -4,8 +4,8 @@
 
 #include <QEvent>
 
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,8 +6,8 @@
 #include <QVBoxLayout>
 
 #include "gui/document/document.hpp"
-#include "gui/drawing/question.hpp"
-#include "gui/look/texts.hpp"
+#include "gui/editing/question.hpp"
+#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 

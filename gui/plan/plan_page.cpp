@@ -7,13 +7,13 @@
 #include <QMessageBox>
 #include <QScrollArea>
 
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/words.hpp"
 #include "gui/plan/plan_poster.hpp"
 #include "gui/results/answer.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/purchase/purchase_html.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/purchase/purchase_html.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::gui {

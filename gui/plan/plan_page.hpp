@@ -4,8 +4,8 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "gui/look/poster.hpp"
 #include "gui/plan/plan_form.hpp"
+#include "gui/style/poster.hpp"
 #include "gui/work/task.hpp"
 #include "studies/purchase/purchase.hpp"
 

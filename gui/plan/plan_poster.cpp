@@ -7,9 +7,9 @@
 #include <QCoreApplication>
 #include <QTextDocumentFragment>
 
-#include "gui/look/words.hpp"
 #include "gui/results/answer.hpp"
-#include "studies/cli/purchase/sections.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/purchase/sections.hpp"
 
 namespace nines::gui {
 namespace {

@@ -1,7 +1,7 @@
 // A purchase as a page: the answer, the designs by cost and downtime, and one design in figures.
 #pragma once
 
-#include "gui/look/poster.hpp"
+#include "gui/style/poster.hpp"
 #include "studies/purchase/purchase.hpp"
 
 namespace nines::gui {

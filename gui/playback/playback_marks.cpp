@@ -5,8 +5,8 @@
 
 #include <QCoreApplication>
 
-#include "gui/look/words.hpp"
 #include "gui/playback/sentences.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "gui/diagram/diagram.hpp"
-#include "studies/playback.hpp"
+#include "studies/playback/playback.hpp"
 
 namespace nines::gui {
 

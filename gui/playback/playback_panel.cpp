@@ -11,12 +11,12 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/drawing/separate.hpp"
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/icons.hpp"
-#include "gui/look/phrases.hpp"
-#include "gui/look/words.hpp"
+#include "gui/editing/separate.hpp"
 #include "gui/playback/sentences.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/icons.hpp"
+#include "gui/style/phrases.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -12,9 +12,9 @@
 #include <QToolButton>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/look/texts.hpp"
 #include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
+#include "gui/style/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {

@@ -4,8 +4,8 @@
 
 #include <QCoreApplication>
 
-#include "gui/look/phrases.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/phrases.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

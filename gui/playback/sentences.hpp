@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "studies/playback.hpp"
+#include "studies/playback/playback.hpp"
 
 namespace nines::gui {
 

@@ -7,7 +7,7 @@
 #include <QPainter>
 #include <QScrollBar>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <QAbstractScrollArea>
 
-#include "gui/look/theme.hpp"
-#include "studies/playback.hpp"
+#include "gui/style/theme.hpp"
+#include "studies/playback/playback.hpp"
 
 namespace nines::gui {
 

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
-#include "gui/look/words.hpp"
-#include "studies/equal_blame.hpp"
+#include "gui/style/words.hpp"
+#include "studies/estimate/equal_blame.hpp"
 
 namespace nines::gui {
 

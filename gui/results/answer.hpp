@@ -3,9 +3,9 @@
 
 #include <memory>
 
-#include "gui/drawing/positions.hpp"
+#include "gui/editing/positions.hpp"
 #include "gui/work/task.hpp"
-#include "studies/cli/summary/headline.hpp"
+#include "studies/report/summary/headline.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trimmed.hpp"
 

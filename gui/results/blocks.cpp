@@ -5,7 +5,7 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

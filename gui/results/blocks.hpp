@@ -3,8 +3,8 @@
 
 #include <QCoreApplication>
 
-#include "gui/look/poster.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/poster.hpp"
 
 namespace nines::gui {
 

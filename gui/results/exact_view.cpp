@@ -6,9 +6,9 @@
 #include <QHBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/figures_table.hpp"
-#include "studies/cli/text.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/text.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines::gui {

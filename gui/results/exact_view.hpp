@@ -5,8 +5,8 @@
 #include <QTableWidget>
 
 #include "gui/document/document.hpp"
-#include "gui/look/style.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/style.hpp"
 
 namespace nines::gui {
 

@@ -8,9 +8,9 @@
 #include <QHeaderView>
 #include <QRegularExpression>
 
-#include "gui/look/theme.hpp"
-#include "gui/look/words.hpp"
-#include "studies/measures.hpp"
+#include "gui/style/theme.hpp"
+#include "gui/style/words.hpp"
+#include "studies/estimate/measures.hpp"
 
 namespace nines::gui {
 namespace {

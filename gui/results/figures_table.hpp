@@ -3,7 +3,7 @@
 
 #include <QTableWidget>
 
-#include "studies/figures.hpp"
+#include "studies/estimate/figures.hpp"
 
 namespace nines::gui {
 

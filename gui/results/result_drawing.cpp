@@ -6,8 +6,8 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/blocks.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -4,9 +4,9 @@
 #include <QWidget>
 
 #include "gui/diagram/diagram_view.hpp"
-#include "gui/look/poster.hpp"
-#include "gui/look/style.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/poster.hpp"
+#include "gui/style/style.hpp"
 
 namespace nines::gui {
 

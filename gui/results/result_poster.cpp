@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {

@@ -7,12 +7,12 @@
 #include <QVBoxLayout>
 
 #include "gui/charts/figures.hpp"
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/words.hpp"
 #include "gui/results/figures_table.hpp"
 #include "gui/results/result_poster.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/run_report.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/words.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/run_report.hpp"
 
 namespace nines::gui {
 

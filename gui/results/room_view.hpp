@@ -4,8 +4,8 @@
 #include <QPagedPaintDevice>
 #include <QWidget>
 
-#include "gui/look/theme.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/theme.hpp"
 
 namespace nines::gui {
 

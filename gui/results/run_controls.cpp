@@ -6,8 +6,8 @@
 #include <QHBoxLayout>
 
 #include "engine/base/cores.hpp"
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {

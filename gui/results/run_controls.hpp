@@ -7,9 +7,9 @@
 #include <QSpinBox>
 #include <QTimer>
 
-#include "gui/look/style.hpp"
-#include "gui/look/texts.hpp"
 #include "gui/results/answer.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 

@@ -5,7 +5,7 @@
 #include <QPainter>
 
 #include "gui/diagram/diagram.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

@@ -4,7 +4,7 @@
 #include <QPixmap>
 #include <QString>
 
-#include "gui/look/theme.hpp"
+#include "gui/style/theme.hpp"
 
 namespace nines::gui {
 

@@ -8,10 +8,10 @@
 #include <QFileInfo>
 #include <QVBoxLayout>
 
-#include "gui/look/flow_layout.hpp"
-#include "gui/look/icons.hpp"
-#include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/icons.hpp"
+#include "gui/style/words.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 

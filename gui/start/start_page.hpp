@@ -7,9 +7,9 @@
 #include <QListWidget>
 #include <QScrollArea>
 
-#include "gui/look/poster_controls.hpp"
-#include "gui/look/style.hpp"
-#include "gui/look/texts.hpp"
+#include "gui/style/poster_controls.hpp"
+#include "gui/style/style.hpp"
+#include "gui/style/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {

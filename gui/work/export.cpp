@@ -1,5 +1,5 @@
 #include "gui/work/export.hpp"
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 
 #include <stdexcept>
 

@@ -12,7 +12,7 @@
 #include <QString>
 
 #include "gui/charts/figures.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "topologies/loading/prepared.hpp"
 #include "topologies/structure/structure.hpp"
 

@@ -12,8 +12,8 @@
 
 #include "engine/contract/builder.hpp"
 #include "models/compiled/mixed_keys.hpp"
-#include "models/language/measure.hpp"
-#include "models/language/settings.hpp"
+#include "models/declarations/measure.hpp"
+#include "models/declarations/settings.hpp"
 
 namespace nines {
 

@@ -10,8 +10,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "engine/chance/response.hpp"
 #include "engine/contract/builder.hpp"
+#include "engine/random/response.hpp"
 #include "models/compiled/mixed_keys.hpp"
 
 namespace nines {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/measure/observer.hpp"
+#include "engine/statistics/observer.hpp"
 #include "models/measures/cuts.hpp"
 
 namespace nines {

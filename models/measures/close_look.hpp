@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/measure/observer.hpp"
-#include "models/language/measure.hpp"
+#include "engine/statistics/observer.hpp"
+#include "models/declarations/measure.hpp"
 #include "models/measures/outages.hpp"
 
 namespace nines {

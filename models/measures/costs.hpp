@@ -7,7 +7,7 @@
 
 #include "engine/contract/model.hpp"
 #include "engine/contract/state.hpp"
-#include "engine/measure/interval.hpp"
+#include "engine/statistics/interval.hpp"
 
 namespace nines {
 

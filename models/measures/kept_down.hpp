@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "engine/measure/observer.hpp"
+#include "engine/statistics/observer.hpp"
 #include "models/measures/cuts.hpp"
 
 namespace nines {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "models/language/settings.hpp"
+#include "models/declarations/settings.hpp"
 
 namespace nines {
 

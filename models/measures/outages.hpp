@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "engine/measure/interval.hpp"
-#include "engine/measure/observer.hpp"
-#include "engine/measure/sketch.hpp"
-#include "engine/measure/spans.hpp"
 #include "engine/run/blocks.hpp"
+#include "engine/statistics/interval.hpp"
+#include "engine/statistics/observer.hpp"
+#include "engine/statistics/sketch.hpp"
+#include "engine/statistics/spans.hpp"
 #include "models/measures/causes.hpp"
 #include "models/measures/costs.hpp"
 #include "models/measures/cuts.hpp"

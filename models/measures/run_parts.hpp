@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "engine/measure/interval.hpp"
+#include "engine/statistics/interval.hpp"
 
 namespace nines {
 

@@ -4,8 +4,8 @@
 #include <memory>
 #include <vector>
 
-#include "models/language/declaration.hpp"
-#include "models/language/measure.hpp"
+#include "models/declarations/declaration.hpp"
+#include "models/declarations/measure.hpp"
 
 namespace nines {
 

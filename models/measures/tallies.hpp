@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "engine/measure/observer.hpp"
+#include "engine/statistics/observer.hpp"
 #include "models/measures/outages.hpp"
 #include "models/measures/write_losses.hpp"
 #include "models/measures/written.hpp"

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "engine/chance/composed.hpp"
+#include "engine/random/composed.hpp"
 
 namespace nines {
 namespace {

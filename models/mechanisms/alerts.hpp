@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/contract/builder.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

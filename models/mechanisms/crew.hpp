@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

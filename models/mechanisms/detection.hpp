@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "models/compiled/compiled.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

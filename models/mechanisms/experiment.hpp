@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "models/compiled/service.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "models/compiled/compiled.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "engine/chance/composed.hpp"
+#include "engine/random/composed.hpp"
 #include "models/mechanisms/profile.hpp"
 
 namespace nines {

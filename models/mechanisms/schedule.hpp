@@ -5,8 +5,8 @@
 #include <cmath>
 #include <string>
 
-#include "engine/chance/distribution.hpp"
-#include "models/language/declaration.hpp"
+#include "engine/random/distribution.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

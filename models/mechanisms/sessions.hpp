@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "models/compiled/service.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

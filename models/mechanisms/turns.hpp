@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/contract/model.hpp"
-#include "models/language/how_many.hpp"
+#include "models/declarations/how_many.hpp"
 #include "models/mechanisms/release.hpp"
 
 namespace nines {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 #include "models/mechanisms/release.hpp"
 
 namespace nines {

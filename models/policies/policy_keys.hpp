@@ -1,7 +1,7 @@
 // Keys that several policies share.
 #pragma once
 
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 #include "models/policies/policy.hpp"
 
 namespace nines {

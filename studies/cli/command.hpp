@@ -4,9 +4,10 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <stdexcept>
 #include <string>
 #include <vector>
+
+#include "studies/report/output_options.hpp"
 
 namespace CLI {
 class App;
@@ -14,12 +15,6 @@ class Option;
 }  // namespace CLI
 
 namespace nines::cli {
-
-/// A wrong word on the command line.
-class UsageError : public std::runtime_error {
- public:
-  using std::runtime_error::runtime_error;
-};
 
 inline constexpr const char* kBareFlag = "true";
 

@@ -5,11 +5,11 @@
 
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/cli/pull_request.hpp"
-#include "studies/cli/study_output.hpp"
-#include "studies/compare.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/pull_request.hpp"
+#include "studies/report/study_output.hpp"
+#include "studies/run/compare.hpp"
 #include "studies/study/compiled.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -144,12 +144,12 @@ int compare_files(const CompareOptions& options) {
     say("Stopped before each topology had had {} runs: nothing is compared.\n", kRunsPerBlock);
     return interrupted_exit_code();
   }
-  write_output("-", options.markdown
-                        ? comparison_markdown(comparison, all.others, campaign, tolerance)
-                    : options.look.json ? comparison_json(comparison, all.others, campaign)
-                    : options.look.csv || options.look.table
-                        ? comparison_csv(comparison, options.look.table)
-                        : comparison_text(comparison, all.others, campaign, Paint(options.look)));
+  write_output(
+      "-", options.markdown    ? comparison_markdown(comparison, all.others, campaign, tolerance)
+           : options.look.json ? comparison_json(comparison, all.others, campaign, interrupted_by())
+           : options.look.csv || options.look.table
+               ? comparison_csv(comparison, options.look.table)
+               : comparison_text(comparison, all.others, campaign, Paint(options.look)));
   if (!tolerance || interrupted_exit_code() != 0) return interrupted_exit_code();
   const std::vector<std::string> worse = regressions(comparison, all.others, *tolerance);
   for (const std::string& sentence : worse) say("--check: {}\n", sentence);

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/report.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/report.hpp"
 #include "studies/study/study.hpp"
 
 namespace nines::cli {

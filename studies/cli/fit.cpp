@@ -5,11 +5,11 @@
 
 #include "engine/base/text.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/text.hpp"
 #include "studies/fit/picture.hpp"
 #include "studies/fit/table.hpp"
 #include "studies/fit/written.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/text.hpp"
 
 namespace nines::cli {
 namespace {

@@ -2,7 +2,7 @@
 #include <memory>
 
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
+#include "studies/report/output.hpp"
 #include "topologies/importing/import.hpp"
 
 namespace nines::cli {

@@ -9,10 +9,10 @@
 
 #include "studies/cli/command.hpp"
 #include "studies/cli/interruption.hpp"
-#include "studies/cli/lesson/command.hpp"
+#include "studies/cli/lesson.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/report.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/report.hpp"
 #include "studies/study/replay.hpp"
 
 namespace nines::cli {

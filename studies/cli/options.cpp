@@ -9,8 +9,8 @@
 
 #include "engine/base/text.hpp"
 #include "studies/cli/heap.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/text.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/text.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::cli {

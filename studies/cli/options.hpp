@@ -18,18 +18,6 @@ enum ExitCode : int {
   kTerminated = 143,
 };
 
-enum class ColorChoice : unsigned char { automatic, always, never };
-
-struct Look {
-  ColorChoice color = ColorChoice::automatic;
-  bool json = false;
-  bool csv = false;
-  bool table = false;  ///< CSV for notebooks, with the same columns everywhere
-  bool quiet = false;
-};
-
-inline bool is_text(const Look& look) { return !look.json && !look.csv && !look.table; }
-
 /// The command line as it was typed, from the name of the program on.
 std::string typed_command();
 

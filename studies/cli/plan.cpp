@@ -6,15 +6,15 @@
 
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
-#include "studies/cli/plan_output.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/cli/purchase/purchase_html.hpp"
 #include "studies/cli/ranks.hpp"
 #include "studies/cli/stores.hpp"
 #include "studies/cli/studies.hpp"
+#include "studies/plan/plan_store.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/plan_output.hpp"
+#include "studies/report/purchase/purchase_html.hpp"
 #include "studies/study/continuity.hpp"
-#include "studies/study/plan_store.hpp"
 #include "studies/study/runner.hpp"
 
 namespace nines::cli {

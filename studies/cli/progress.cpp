@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "studies/cli/output.hpp"
-#include "studies/cli/text.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/text.hpp"
 
 namespace nines::cli {
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "studies/campaign.hpp"
-#include "studies/cli/text.hpp"
+#include "studies/estimate/campaign.hpp"
+#include "studies/report/text.hpp"
 
 namespace nines::cli {
 

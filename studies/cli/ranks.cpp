@@ -8,9 +8,9 @@
 #include "engine/base/bytes.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
+#include "studies/report/output.hpp"
 #include "studies/study/replay.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
+#include "studies/report/output.hpp"
 #include "topologies/document/where.hpp"
 
 namespace nines::cli {

@@ -9,11 +9,11 @@
 #include "engine/base/lists.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/output.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/cli/report.hpp"
-#include "studies/cli/summary/findings.hpp"
-#include "studies/rows.hpp"
+#include "studies/estimate/rows.hpp"
+#include "studies/report/output.hpp"
+#include "studies/report/report.hpp"
+#include "studies/report/summary/findings.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/structure/draw.hpp"
 #include "topologies/structure/structure.hpp"
@@ -390,24 +390,6 @@ int find(const SpofOptions& options) {
 }
 
 }  // namespace
-
-Row importance_of(const Structure& s, std::uint32_t element) {
-  const double unknown = std::nan("");
-  const bool known = element < s.importance.size();
-  const Importance m = known ? s.importance[element] : Importance{};
-  Row row{{{"unavailability", known ? s.elements[element].down : unknown},
-           {"birnbaum", m.birnbaum},
-           {"criticality", m.criticality},
-           {"diagnostic", m.diagnostic},
-           {"fussell_vesely", m.fussell_vesely.value_or(unknown)},
-           {"risk_achievement", m.risk_achievement},
-           {"risk_reduction", m.risk_reduction},
-           {"barlow_proschan", m.barlow_proschan.value_or(unknown)},
-           {"nines_gained_if_doubled", m.nines_gained_if_doubled},
-           {"nines_gained_if_repaired_twice_as_fast", m.nines_gained_if_repaired_twice_as_fast}}};
-  for (auto& [column, cell] : row.cells) cell = known ? cell : Json();
-  return row;
-}
 
 void add_spof(Command& program) {
   auto options = std::make_shared<SpofOptions>();

@@ -7,8 +7,8 @@
 #include "engine/run/simulate.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/text.hpp"
-#include "studies/playback.hpp"
+#include "studies/playback/playback.hpp"
+#include "studies/report/text.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::cli {

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "studies/cli/complete.hpp"
-#include "studies/cli/lesson/command.hpp"
+#include "studies/cli/lesson.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/cli/report.hpp"
 #include "studies/lesson/lesson.hpp"
+#include "studies/report/report.hpp"
 #include "studies/study/study.hpp"
 #include "topologies/document/schema.hpp"
 #include "topologies/document/write.hpp"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "studies/fit/dates.hpp"
-#include "topologies/language/table.hpp"
-#include "topologies/language/table_times.hpp"
+#include "topologies/language/csv.hpp"
+#include "topologies/language/csv_times.hpp"
 
 namespace nines {
 

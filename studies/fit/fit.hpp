@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/chance/distribution.hpp"
-#include "engine/measure/interval.hpp"
+#include "engine/random/distribution.hpp"
+#include "engine/statistics/interval.hpp"
 
 namespace nines {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/chance/distribution.hpp"
+#include "engine/random/distribution.hpp"
 
 namespace nines {
 

@@ -7,7 +7,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "topologies/language/table_times.hpp"
+#include "topologies/language/csv_times.hpp"
 #include "topologies/language/words.hpp"
 
 namespace nines {

@@ -8,10 +8,10 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/compare.hpp"
 #include "studies/lesson/files.hpp"
 #include "studies/lesson/named_parts.hpp"
 #include "studies/lesson/record.hpp"
+#include "studies/run/compare.hpp"
 #include "studies/study/factor.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/library.hpp"

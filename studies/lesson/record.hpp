@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 #include "studies/lesson/lesson.hpp"
 
 namespace nines {

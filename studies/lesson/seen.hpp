@@ -4,9 +4,9 @@
 #include <atomic>
 #include <span>
 
-#include "studies/compare.hpp"
 #include "studies/lesson/lesson.hpp"
-#include "studies/playback.hpp"
+#include "studies/playback/playback.hpp"
+#include "studies/run/compare.hpp"
 #include "topologies/structure/structure.hpp"
 
 namespace nines {

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/study/plan_design.hpp"
+#include "studies/plan/plan_design.hpp"
+#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "studies/plan/plan_design.hpp"
 #include "studies/purchase/accounts.hpp"
 #include "studies/purchase/more_runs.hpp"
-#include "studies/study/plan_design.hpp"
 
 namespace nines {
 namespace {

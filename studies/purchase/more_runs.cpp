@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
+#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 

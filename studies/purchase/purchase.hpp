@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/study/plan.hpp"
+#include "studies/plan/plan.hpp"
 
 namespace nines {
 

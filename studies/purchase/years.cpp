@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "studies/purchase/more_runs.hpp"
+#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {

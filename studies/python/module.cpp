@@ -10,9 +10,9 @@
 #include <pybind11/pybind11.h>
 #include <pybind11/stl.h>
 
-#include "studies/exact.hpp"
-#include "studies/figures.hpp"
-#include "studies/measures.hpp"
+#include "studies/estimate/figures.hpp"
+#include "studies/estimate/measures.hpp"
+#include "studies/exact/exact.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/factor.hpp"
 #include "topologies/compiling/symmetry.hpp"

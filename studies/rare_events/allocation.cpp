@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
 
 namespace nines {
 namespace {

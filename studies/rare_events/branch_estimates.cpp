@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "studies/rare_events/branch_summary.hpp"
+#include "studies/rare_events/combine.hpp"
 #include "studies/rare_events/histogram.hpp"
-#include "studies/stopping.hpp"
 
 namespace nines {
 namespace {
@@ -86,7 +86,7 @@ class BranchEstimator {
     const Estimate rare = per_run(runs_with_it);
     const bool is_higher = rare.low > plain.high;
     const bool is_luck =
-        runs_that_carry(runs_with_it) < kFewestForAProbability && rare.value <= plain.high;
+        effective_sample_size(runs_with_it) < kFewestForAProbability && rare.value <= plain.high;
     const bool has_missed = branches_.runs < outcome_.summary.runs && rare.high < plain.low;
     if (is_luck || has_missed) return false;
     if (!is_higher && relative_half_width(rare) >= relative_half_width(plain)) return false;

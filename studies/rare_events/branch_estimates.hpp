@@ -1,7 +1,7 @@
 // The figures that the branches estimate, in place of those of the plain runs.
 #pragma once
 
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 
 namespace nines {
 

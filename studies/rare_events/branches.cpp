@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
 #include "studies/rare_events/allocation.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/episode_rules.hpp"

@@ -25,7 +25,7 @@
 
 #include <memory>
 
-#include "studies/campaign.hpp"
+#include "studies/estimate/campaign.hpp"
 
 namespace nines {
 

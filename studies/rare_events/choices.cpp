@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/chance/within.hpp"
+#include "engine/random/within.hpp"
 
 namespace nines {
 

@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/cost_estimates.hpp"
-#include "studies/objectives.hpp"
+#include "studies/estimate/cost_estimates.hpp"
+#include "studies/estimate/objectives.hpp"
 #include "studies/rare_events/branch_estimates.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/cross_check.hpp"
 #include "studies/rare_events/possible_harm.hpp"
-#include "studies/stopping.hpp"
 
 namespace nines {
 namespace {

@@ -8,9 +8,13 @@
 // so.
 #pragma once
 
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 
 namespace nines {
+
+/// Returns the estimates of the plain runs, combined with those of the branches if there are any.
+Estimates estimate(const System& system, const Campaign& campaign, const Outcome& outcome,
+                   Detail detail = Detail::all);
 
 struct Estimators {
   Estimates plain;  ///< with upper limits that allow for undersampled harm

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 
 namespace nines {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
 
 namespace nines {
 namespace {

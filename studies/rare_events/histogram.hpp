@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/attribution/account.hpp"
 
 namespace nines {

@@ -6,7 +6,7 @@
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
 #include "studies/rare_events/attribution/attribution.hpp"
 
 namespace nines {

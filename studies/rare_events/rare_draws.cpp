@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
-#include "engine/chance/within.hpp"
+#include "engine/random/within.hpp"
 #include "studies/rare_events/choices.hpp"
 
 namespace nines {

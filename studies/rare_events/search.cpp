@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "engine/base/hash.hpp"
-#include "studies/effort.hpp"
+#include "studies/estimate/effort.hpp"
+#include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/attribution/attribution.hpp"
-#include "studies/seldom.hpp"
 
 namespace nines {
 namespace {

@@ -5,7 +5,7 @@
 #include <map>
 #include <tuple>
 
-#include "engine/chance/within.hpp"
+#include "engine/random/within.hpp"
 
 namespace nines {
 namespace {

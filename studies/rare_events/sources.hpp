@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/campaign.hpp"
+#include "studies/estimate/campaign.hpp"
 
 namespace nines {
 

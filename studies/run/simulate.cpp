@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "studies/seldom.hpp"
+#include "studies/estimate/undersampled.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "studies/run_result.hpp"
+#include "studies/run/run_result.hpp"
 #include "topologies/loading/prepared.hpp"
 
 namespace nines {

@@ -6,9 +6,10 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/figures.hpp"
-#include "studies/seldom.hpp"
-#include "studies/version.hpp"
+#include "studies/estimate/figures.hpp"
+#include "studies/estimate/undersampled.hpp"
+#include "studies/run/run_campaign.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines {
 

@@ -1,7 +1,7 @@
 #include "studies/study/bounds.hpp"
 
-#include "studies/data_loss.hpp"
-#include "studies/measures.hpp"
+#include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/measures.hpp"
 
 namespace nines {
 namespace {

@@ -1,7 +1,7 @@
 // Bounds of a plan that the objectives of a topology and of its services make.
 #pragma once
 
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 #include "studies/study/study.hpp"
 
 namespace nines {

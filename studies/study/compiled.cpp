@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/measures/service_hours.hpp"
-#include "studies/compare.hpp"
+#include "studies/run/compare.hpp"
 #include "studies/study/bottleneck.hpp"
 
 namespace nines {

@@ -8,8 +8,8 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/rare_events/branches.hpp"
-#include "studies/store/store.hpp"
 #include "studies/study/plan_horizon.hpp"
+#include "studies/study/store/store.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

@@ -4,7 +4,7 @@
 
 #include "engine/base/text.hpp"
 #include "studies/study/study_leader.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/store/store.hpp"
+#include "studies/study/store/store.hpp"
 
 namespace nines {
 

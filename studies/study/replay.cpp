@@ -9,7 +9,7 @@
 #include "engine/base/cores.hpp"
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
-#include "studies/version.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines {
 namespace {

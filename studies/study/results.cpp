@@ -5,7 +5,8 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/rare_events/branch_summary.hpp"
-#include "studies/stopping.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/stopping.hpp"
 
 namespace nines {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/compare.hpp"
+#include "studies/run/compare.hpp"
 #include "studies/study/compiled.hpp"
 #include "studies/study/leader.hpp"
 

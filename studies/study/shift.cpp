@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/other_inputs.hpp"
+#include "studies/uncertainty/other_inputs.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines {

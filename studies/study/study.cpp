@@ -6,8 +6,8 @@
 
 #include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
-#include "studies/figures.hpp"
-#include "studies/measures.hpp"
+#include "studies/estimate/figures.hpp"
+#include "studies/estimate/measures.hpp"
 #include "studies/study/bounds.hpp"
 #include "studies/study/read_study.hpp"
 #include "studies/study/study_hints.hpp"

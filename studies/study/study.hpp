@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/campaign.hpp"
+#include "studies/estimate/campaign.hpp"
 #include "studies/study/factor.hpp"
 #include "studies/study/shift.hpp"
 #include "topologies/language/diagnostic.hpp"

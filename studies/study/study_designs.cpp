@@ -5,7 +5,7 @@
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/chance/random.hpp"
+#include "engine/random/random.hpp"
 #include "studies/study/study.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"

@@ -2,7 +2,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "studies/measures.hpp"
+#include "studies/estimate/measures.hpp"
 #include "studies/study/study.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/library.hpp"

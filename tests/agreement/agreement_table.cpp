@@ -10,8 +10,10 @@
 #include <fmt/format.h>
 
 #include "engine/solve/combine.hpp"
-#include "studies/estimates.hpp"
-#include "studies/exact.hpp"
+#include "studies/estimate/estimates.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structure.hpp"

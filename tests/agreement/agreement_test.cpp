@@ -8,7 +8,9 @@
 
 #include "engine/solve/combine.hpp"
 #include "engine/solve/explore.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/effort.hpp"
 #include "tests/models/generated_failover.hpp"
 #include "tests/models/generated_graphs.hpp"

@@ -12,8 +12,10 @@
 
 #include "engine/solve/explore.hpp"
 #include "engine/solve/steady.hpp"
-#include "studies/campaign.hpp"
-#include "studies/estimates.hpp"
+#include "studies/estimate/campaign.hpp"
+#include "studies/estimate/estimates.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/bench/hand_written.hpp"
 #include "tests/bench/large.hpp"
 #include "tests/places.hpp"

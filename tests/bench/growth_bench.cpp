@@ -6,8 +6,9 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "studies/campaign.hpp"
-#include "studies/exact.hpp"
+#include "studies/estimate/campaign.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structure.hpp"

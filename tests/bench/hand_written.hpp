@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/chance/distribution.hpp"
-#include "engine/chance/lanes.hpp"
+#include "engine/random/distribution.hpp"
+#include "engine/random/lanes.hpp"
 
 namespace nines::bench {
 

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "tests/places.hpp"
-#include "tests/studies/by_branches.hpp"
+#include "tests/studies/rare_events/by_branches.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"
 

@@ -14,9 +14,9 @@
 
 #include <boost/math/distributions/normal.hpp>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/plan/plan.hpp"
 #include "studies/study/answer.hpp"
-#include "studies/study/plan.hpp"
 #include "studies/study/runner.hpp"
 #include "tests/places.hpp"
 #include "topologies/compiling/symmetry.hpp"

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "engine/contract/model.hpp"
-#include "engine/measure/observer.hpp"
 #include "engine/run/addresses.hpp"
 #include "engine/run/simulate.hpp"
+#include "engine/statistics/observer.hpp"
 
 namespace nines {
 

@@ -6,8 +6,9 @@
 #include <cstdlib>
 #include <map>
 
-#include "studies/campaign.hpp"
-#include "studies/exact.hpp"
+#include "studies/estimate/campaign.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/models/generated_topology.hpp"
 #include "topologies/compiling/compile.hpp"
 

@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/lists.hpp"
-#include "gui/drawing/alternatives.hpp"
-#include "gui/drawing/building.hpp"
-#include "gui/drawing/mends.hpp"
-#include "gui/drawing/next_step.hpp"
+#include "gui/editing/alternatives.hpp"
+#include "gui/editing/building.hpp"
+#include "gui/editing/mends.hpp"
+#include "gui/editing/next_step.hpp"
 #include "tests/effort.hpp"
 #include "tests/places.hpp"
 #include "topologies/structure/structure.hpp"

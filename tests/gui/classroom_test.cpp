@@ -4,8 +4,8 @@
 #include <QTabBar>
 #include <QTextBrowser>
 
-#include "gui/look/icons.hpp"
 #include "gui/playback/timeline.hpp"
+#include "gui/style/icons.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test::classroom_test {

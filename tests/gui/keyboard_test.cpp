@@ -3,7 +3,7 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test::keyboard_test {

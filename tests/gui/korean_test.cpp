@@ -14,9 +14,9 @@
 #include <QTimer>
 #include <QXmlStreamReader>
 
-#include "gui/look/phrases.hpp"
-#include "gui/look/words.hpp"
 #include "gui/start/library_view.hpp"
+#include "gui/style/phrases.hpp"
+#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"
@@ -197,7 +197,7 @@ TEST_F(Korean, SaysWhyAPointIsSingle) {
 /// Words that Koreans in this field would not use, and those that they do.
 TEST_F(Korean, HasTheWordsOfTheField) {
   std::string all;
-  for (const char* folder : {"gui/translations", "studies/lessons/ko", "studies/cli/lesson"}) {
+  for (const char* folder : {"gui/translations", "studies/lessons/ko", "studies/report/lesson"}) {
     for (const auto& entry : fs::directory_iterator(nines::test::source_path(folder))) {
       std::ifstream in(entry.path());
       all += std::string(std::istreambuf_iterator<char>(in), {});

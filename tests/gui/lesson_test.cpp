@@ -2,7 +2,7 @@
 #include <QDialog>
 #include <QPlainTextEdit>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/effort.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"

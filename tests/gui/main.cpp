@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/look/style.hpp"
+#include "gui/style/style.hpp"
 
 int main(int argc, char** argv) {
   ::testing::InitGoogleTest(&argc, argv);

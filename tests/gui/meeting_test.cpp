@@ -5,7 +5,7 @@
 #include <QProcess>
 #include <QScreen>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"
 

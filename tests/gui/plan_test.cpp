@@ -3,7 +3,7 @@
 
 #include <QProcess>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"
 

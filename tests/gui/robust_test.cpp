@@ -9,7 +9,7 @@
 #include <QSlider>
 #include <QToolButton>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"

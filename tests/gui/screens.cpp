@@ -5,7 +5,7 @@
 #include <QMessageBox>
 #include <QTest>
 
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/bench/large_topology.hpp"
 
 namespace nines::gui::test {

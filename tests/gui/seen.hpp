@@ -11,8 +11,8 @@
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
-#include "gui/look/words.hpp"
 #include "gui/main_window.hpp"
+#include "gui/style/words.hpp"
 
 namespace nines::gui::test {
 

@@ -1,6 +1,6 @@
 // What the window shows and does, command by command, beside what was recorded in shown/.
 // To accept new texts after reading them: NINES_ACCEPT=1 ctest -R gui.Shown
-#include "gui/look/words.hpp"
+#include "gui/style/words.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/places.hpp"

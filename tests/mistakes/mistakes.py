@@ -43,8 +43,8 @@ SUITES = {
     "engine_tests": "*", "solver_tests": "*",
     "models_tests": "-Generated*:Textbook*:*SimulationAndChainAgree*:HealthCheckLaw*", "exact_tests": "-Diagram*",
     "topologies_tests": "*", "study_tests": "-Docs*",
-    "studies_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
-    "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "drawing_tests": "*",
+    "estimate_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
+    "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "editing_tests": "*",
     "gui_tests": "-Running*:EventLoop*:Program*",
 }
 ENOUGH = 0.95

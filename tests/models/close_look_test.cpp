@@ -1,7 +1,7 @@
 // Measures of how things are at a moment, in runs and in the exact answer.
 #include <fmt/format.h>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::close_look_test {

@@ -3,7 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/models/copies.hpp"
 #include "tests/models/runs.hpp"
 

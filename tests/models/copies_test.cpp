@@ -1,6 +1,6 @@
 // Copies that feed copies, that answer reads, that are needed, that are not promoted.
 #include "tests/models/copies.hpp"
-#include "studies/estimates.hpp"
+#include "studies/estimate/estimates.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::copies_test {

@@ -1,5 +1,5 @@
 // A primary that is back before anyone has missed it, and has lost its data.
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/copies.hpp"
 
 namespace nines::test::emptied_test {

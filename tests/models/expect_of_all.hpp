@@ -5,7 +5,9 @@
 #include <string>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/figures.hpp"
+#include "studies/estimate/figures.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/models/generated_topology.hpp"
 #include "tests/support.hpp"
 

@@ -1,7 +1,7 @@
 // Faults on purpose, and plans that are only needed in a disaster.
 #include <cmath>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::experiment_test {

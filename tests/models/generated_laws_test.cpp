@@ -4,6 +4,8 @@
 #include <numeric>
 #include <regex>
 
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "studies/study/runner.hpp"
 #include "studies/study/study_leader.hpp"
 #include "tests/engine/reference_simulator.hpp"

@@ -4,7 +4,7 @@
 #include "models/measures/summary_bytes.hpp"
 #include "models/mechanisms/failing.hpp"
 #include "models/mechanisms/queueing_crew.hpp"
-#include "studies/figures.hpp"
+#include "studies/estimate/figures.hpp"
 #include "tests/models/expect_of_all.hpp"
 #include "tests/support.hpp"
 #include "topologies/document/write.hpp"

@@ -9,7 +9,9 @@
 
 #include "engine/run/fluids.hpp"
 #include "engine/run/simulate.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/effort.hpp"
 #include "tests/engine/reference_simulator.hpp"
 #include "tests/models/copies.hpp"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/chance/response.hpp"
+#include "engine/random/response.hpp"
 #include "tests/frozen.hpp"
 #include "tests/models/runs.hpp"
 

@@ -1,5 +1,5 @@
 // What members of quorum groups missed while they were away, and how stale they answer.
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/copies.hpp"
 #include "tests/models/runs.hpp"
 

@@ -1,7 +1,7 @@
 // Who hears of a failure, who comes, and what one person can do.
 #include <fmt/format.h>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::on_call_test {

@@ -1,6 +1,8 @@
 // Rules of products that are not those of others, each with what its manual says comes of it.
 #include <fmt/format.h>
 
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::products_test {

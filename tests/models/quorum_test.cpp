@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/run/simulate.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/frozen.hpp"
 #include "tests/kolmogorov.hpp"
 #include "tests/models/copies.hpp"

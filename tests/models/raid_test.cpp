@@ -2,7 +2,7 @@
 #include <cmath>
 #include <limits>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/runs.hpp"
 
 namespace nines::test::raid_test {

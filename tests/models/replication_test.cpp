@@ -6,7 +6,9 @@
 #include <fmt/format.h>
 
 #include "engine/run/simulate.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/effort.hpp"
 #include "tests/kolmogorov.hpp"
 #include "tests/models/copies.hpp"

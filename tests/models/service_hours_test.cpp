@@ -2,6 +2,8 @@
 #include <cmath>
 #include <random>
 
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
 #include "tests/support.hpp"
 
 namespace nines::test::service_hours_test {

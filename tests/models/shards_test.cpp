@@ -1,7 +1,7 @@
 // Shards: groups that have each a part of the keys.
 #include <cmath>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/copies.hpp"
 #include "topologies/structure/structure.hpp"
 

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <vector>
 
-#include "engine/measure/observer.hpp"
+#include "engine/statistics/observer.hpp"
 
 namespace nines::test {
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/work.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/models/copies.hpp"
 #include "tests/models/runs.hpp"
 #include "tests/models/usable.hpp"

@@ -10,7 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/measure/interval.hpp"
+#include "engine/statistics/interval.hpp"
 #include "tests/effort.hpp"
 #include "tests/places.hpp"
 #include "tests/support.hpp"

@@ -2,6 +2,7 @@
 // public.json says of each measure how it was derived. Every measure that nines has is compared.
 #include <fmt/format.h>
 
+#include "studies/run/run_campaign.hpp"
 #include "tests/bench/large.hpp"
 #include "tests/places.hpp"
 #include "tests/reference/case.hpp"

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/solve/interval_laws.hpp"
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/reference/case.hpp"
 #include "tests/reference/topologies.hpp"
 #include "topologies/compiling/symmetry.hpp"

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact.hpp"
+#include "studies/exact/exact.hpp"
 #include "tests/reference/case.hpp"
 #include "tests/reference/topologies.hpp"
 #include "topologies/structure/structure.hpp"

@@ -75,21 +75,31 @@ TEST(Floors, IncludesOnlyGoDown) {
   EXPECT_GT(seen, 100u);
 }
 
-/// Folders are taken away as long as one of them includes no other that is left.
-TEST(Folders, IncludeOneAnotherInNoCircle) {
-  const std::regex include("^#include \"((models|topologies)/[^/]+)/");
+/// Returns "studies/report" for a file anywhere below that folder, and "gui" for one directly in
+/// it.
+std::string folder_of(const std::string& path) {
+  const std::size_t first = path.find('/');
+  const std::size_t second = path.find('/', first + 1);
+  return path.substr(0, second == std::string::npos ? first : second);
+}
+
+/// Removes folders as long as one of them includes no other that is left.
+TEST(Folders, HaveNoIncludeCycles) {
+  const std::regex include("^#include \"([^\"]+/[^\"]+)\"");
   std::map<std::string, std::set<std::string>> includes;
-  for (const char* floor : {"models", "topologies"}) {
+  for (const char* floor : kFloors) {
     for (const fs::path& path : sources(floor)) {
-      const std::string folder = fs::relative(path.parent_path(), kRoot).string();
+      const std::string folder = folder_of(fs::relative(path, kRoot).string());
       std::set<std::string>& others = includes[folder];
       for (const std::string& line : lines(path)) {
         std::smatch match;
-        if (std::regex_search(line, match, include) && match[1] != folder) others.insert(match[1]);
+        if (std::regex_search(line, match, include)) others.insert(folder_of(match[1]));
       }
+      others.erase(folder);
+      EXPECT_FALSE(folder.starts_with("gui") && others.contains("studies/cli")) << path;
     }
   }
-  EXPECT_GT(includes.size(), 10u);
+  EXPECT_GT(includes.size(), 40u);
   const auto is_left = [&](const std::string& folder) { return includes.contains(folder); };
   const auto is_lowest = [&](const auto& each) {
     return std::ranges::none_of(each.second, is_left);
@@ -97,6 +107,12 @@ TEST(Folders, IncludeOneAnotherInNoCircle) {
   while (std::erase_if(includes, is_lowest) > 0) {
   }
   EXPECT_TRUE(includes.empty()) << testing::PrintToString(includes);
+}
+
+TEST(Folders, StudiesHasNoLooseSourcesButItsPublicInterface) {
+  for (const fs::path& path : sources("studies")) {
+    EXPECT_TRUE(path.parent_path().filename() != "studies" || path.stem() == "nines") << path;
+  }
 }
 
 TEST(Headers, SayInTheirFirstLineWhatTheyAreFor) {

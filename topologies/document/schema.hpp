@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 
 namespace nines {
 

@@ -8,7 +8,7 @@
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/profile.hpp"
 #include "topologies/language/quantity.hpp"
-#include "topologies/language/slips.hpp"
+#include "topologies/language/typos.hpp"
 
 namespace nines {
 namespace {

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 #include "topologies/language/diagnostic.hpp"
 #include "topologies/language/law_text.hpp"
 #include "topologies/language/quantity.hpp"

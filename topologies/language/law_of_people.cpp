@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "engine/chance/composed.hpp"
+#include "engine/random/composed.hpp"
 
 namespace nines {
 

@@ -1,7 +1,7 @@
 // Laws that say how people answer, as ready forms of the language: alerts and on-call rotations.
 #pragma once
 
-#include "engine/chance/distribution.hpp"
+#include "engine/random/distribution.hpp"
 
 namespace nines {
 

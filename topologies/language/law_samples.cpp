@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "topologies/language/table.hpp"
-#include "topologies/language/table_times.hpp"
+#include "topologies/language/csv.hpp"
+#include "topologies/language/csv_times.hpp"
 #include "topologies/language/words.hpp"
 
 namespace nines {

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/chance/arithmetic.hpp"
-#include "engine/chance/composed.hpp"
+#include "engine/random/arithmetic.hpp"
+#include "engine/random/composed.hpp"
 #include "models/mechanisms/profile.hpp"
 #include "topologies/language/diagnostic.hpp"
 #include "topologies/language/law_of_people.hpp"

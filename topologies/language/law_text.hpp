@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/chance/distribution.hpp"
+#include "engine/random/distribution.hpp"
 
 namespace nines {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "models/language/settings.hpp"
+#include "models/declarations/settings.hpp"
 
 namespace nines {
 

@@ -11,8 +11,8 @@
 #include <yaml-cpp/parser.h>
 
 #include "topologies/language/quantity.hpp"
-#include "topologies/language/slips.hpp"
 #include "topologies/language/spelled.hpp"
+#include "topologies/language/typos.hpp"
 
 namespace nines {
 namespace {

@@ -10,8 +10,8 @@
 
 #include <fmt/format.h>
 
+#include "topologies/language/csv_times.hpp"
 #include "topologies/language/quantity.hpp"
-#include "topologies/language/table_times.hpp"
 #include "topologies/language/words.hpp"
 
 namespace nines {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "models/language/units.hpp"
+#include "models/declarations/units.hpp"
 
 namespace nines {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "models/language/declaration.hpp"
+#include "models/declarations/declaration.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
