@@ -10,7 +10,7 @@ FileWatcher::FileWatcher(const Document& document) : document_(document) {
   settling_.setInterval(kSettle_ms);
   connect(&document_, &Document::path_changed, this, &FileWatcher::watch);
   connect(&watcher_, &QFileSystemWatcher::fileChanged, this, [this] { settling_.start(); });
-  // A busy folder must not postpone the signal for ever.
+  // A busy folder must not postpone the signal indefinitely.
   connect(&watcher_, &QFileSystemWatcher::directoryChanged, this, [this] {
     if (!settling_.isActive()) settling_.start();
   });

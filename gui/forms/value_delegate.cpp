@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* kChosen = "chosen";
 
-/// Tells a choice by typing or by the arrow keys from one in the popup.
+/// A combo box that knows whether a key press changed its value, as opposed to a pick in its popup.
 class WordList final : public QComboBox {
  public:
   using QComboBox::QComboBox;
@@ -65,7 +65,7 @@ QWidget* ValueDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
     box->addItem(QString());
     box->addItems(words);
     box->setAccessibleName(text(p->key));
-    // Whoever only looks has chosen nothing.
+    // Only an explicit choice is written. Opening the list must not write its default.
     QObject::connect(box, &QComboBox::activated, box, [this, box] {
       box->setProperty(kChosen, true);
       if (box->is_handling_key()) return;  // the user may be on the way to another word
@@ -112,12 +112,12 @@ void ValueDelegate::setModelData(QWidget* editor, QAbstractItemModel*,
   const auto* box = qobject_cast<QComboBox*>(editor);
   const auto* line = qobject_cast<QLineEdit*>(editor);
   if (box != nullptr && !box->property(kChosen).toBool()) return;
-  // An empty field may stand for several values.
+  // An untouched empty field may mean that the selected parts have different values.
   if (line != nullptr && line->text().isEmpty() && !line->isModified()) return;
   const QString value = box != nullptr ? box->currentText() : line->text().trimmed();
   const PropertySheet::At& at = sheet_.at(row);
   if (at.parameter == nullptr) return;
-  // Later, and by its path: rows are made anew by every change.
+  // Queued, and addressed by key path, because the write rebuilds all rows of the tree.
   QMetaObject::invokeMethod(
       &sheet_,
       [&sheet = sheet_, path = at.path, type = at.parameter->type, value] {

@@ -3,10 +3,10 @@
 
 namespace nines::gui {
 
-/// What the numbers of an axis are; ticks are written accordingly.
+/// The unit of a number, which decides how it is formatted.
 enum class Quantity : unsigned char { number, time_s, share };
 
-/// Which colour a part has: by meaning, not by number.
+/// The role of a chart series. The theme maps each role to a colour.
 enum class Role : unsigned char { first, second, third, fourth, good, bad, muted };
 
 }  // namespace nines::gui

@@ -53,7 +53,7 @@ LoadedStudy unpacked_study(const std::string& told) {
   return loaded;
 }
 
-/// The other ranks would wait for ever for one that has failed.
+/// Prints the message and aborts the MPI job. Otherwise the other ranks would block forever.
 [[noreturn]] void end_all_ranks(const MpiRanks& ranks, const std::string& message) {
   say("nines: {}\n", message);
   std::fflush(stderr);

@@ -116,7 +116,7 @@ int status(const StoreOptions& options) {
   return kDone;
 }
 
-/// What a store was made from and is read from: nothing is written over it.
+/// Returns the paths that an export must not overwrite: the store and the files of its study.
 std::vector<std::string> inputs_of(const Store& store) {
   const StudyTexts texts = store.texts();
   return {store.path(), texts.path, texts.topology_path, texts.catalogue_path};

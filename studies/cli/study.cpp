@@ -283,12 +283,13 @@ void add_study(Command& program) {
       "  nines study resume mine.db                 after a stop, a crash, a full disk\n"
       "  nines study export mine.db --csv           all figures, for a spreadsheet\n");
 
-  Command run = study.command("run", "Run a study into a new store");
+  Command run =
+      study.command("run", "Run a study into a new store, or continue it in an existing one");
   run.footer(
       "Example:\n  nines study run mine.yaml --threads 2\n"
       "  mpirun -n 4 nines study run mine.yaml\n");
   run.option("study", options->study, "Study: a file, or a name of the library").required();
-  run.option("--store", options->store, "Path of the new store (the study's name, with .db)");
+  run.option("--store", options->store, "Path of the store (the study's name, with .db)");
   run.option("--shard", options->shard,
              "i/N: do only the i-th of N parts, as one job of an array; `merge` joins them");
   add_plain(run, options->plain);

@@ -5,7 +5,7 @@
 
 namespace nines::cli {
 
-/// A wrong word on the command line.
+/// An invalid option or argument. The program exits with code 2.
 class UsageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;

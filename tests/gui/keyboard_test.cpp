@@ -26,6 +26,12 @@ services:
   shop: {from: users, through: [web, db]}
 )";
 
+QStringList keys_of(const QTreeWidgetItem* row) {
+  QStringList keys;
+  for (; row != nullptr; row = row->parent()) keys.prepend(row->text(0));
+  return keys;
+}
+
 class Keyboard : public Window {
  protected:
   void SetUp() override {
@@ -163,11 +169,11 @@ TEST_F(Keyboard, FillsInEveryFieldOfAllProperties) {
     }
     press(Qt::Key_F2);
     std::vector<std::pair<QStringList, QString>> typed;
+    QList<QStringList> visited;
     for (int field = 0; focused() != &tree && tree.isAncestorOf(focused()); ++field) {
       ASSERT_LT(field, 300) << utf8(tree.currentItem()->text(0));
-      QStringList keys;
-      for (auto* row = tree.currentItem(); row != nullptr; row = row->parent())
-        keys.prepend(row->text(0));
+      const QStringList keys = keys_of(tree.currentItem());
+      visited << keys;
       const auto* const list = qobject_cast<QComboBox*>(focused());
       const bool decides =
           keys.back() == "kind" || keys.back() == "policy" || tree.currentItem()->childCount() > 0;
@@ -181,7 +187,12 @@ TEST_F(Keyboard, FillsInEveryFieldOfAllProperties) {
       press(Qt::Key_Tab);
     }
     EXPECT_GE(typed.size(), 2U) << utf8(thing);
-    // The rows are made anew from the document after each change.
+    for (QTreeWidgetItemIterator row(&tree, QTreeWidgetItemIterator::Editable); *row != nullptr;
+         ++row) {
+      EXPECT_TRUE(visited.contains(keys_of(*row)))
+          << "Tab skipped " << utf8(keys_of(*row).join('.'));
+    }
+    // The rows are rebuilt from the document after each change.
     for (const auto& [keys, value] : typed) {
       const QTreeWidgetItem* const row = window().sheet().row(keys);
       EXPECT_TRUE(row != nullptr && row->text(1) == value &&
