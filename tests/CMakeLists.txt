@@ -38,15 +38,23 @@ nines_test(reference_tests LABEL reference SOURCES reference/cases_test.cpp refe
 
 # Every figure of the library and of generated topologies, and what whole commands print, beside what was
 # recorded.
-add_test(NAME figures COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/figures.py $<TARGET_FILE:nines>)
-add_test(NAME said COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/said.py $<TARGET_FILE:nines>)
-add_test(NAME alike COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/alike.py $<TARGET_FILE:nines>)
-set_tests_properties(figures said alike PROPERTIES LABELS reference TIMEOUT 600 COST 90)
-set_tests_properties(figures alike PROPERTIES PROCESSORS 2)
+add_test(NAME snapshots.results COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/snapshots/results.py $<TARGET_FILE:nines>)
+add_test(NAME snapshots.commands COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/snapshots/commands.py $<TARGET_FILE:nines>)
+add_test(NAME equivalent_inputs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/snapshots/equivalent_inputs.py $<TARGET_FILE:nines>)
+set_tests_properties(snapshots.results snapshots.commands equivalent_inputs
+  PROPERTIES LABELS reference TIMEOUT 600 COST 90)
+set_tests_properties(snapshots.results equivalent_inputs PROPERTIES PROCESSORS 2)
 if(NINES_GUI)  # some of its scripts drive the window
-  add_test(NAME varied COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/figures/varied.py $<TARGET_FILE:nines>)
-  set_tests_properties(varied PROPERTIES LABELS reference TIMEOUT 900 COST 300 PROCESSORS 2)
+  add_test(NAME snapshots.generated_inputs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/snapshots/generated_inputs.py $<TARGET_FILE:nines>)
+  set_tests_properties(snapshots.generated_inputs
+    PROPERTIES LABELS reference TIMEOUT 900 COST 300 PROCESSORS 2)
 endif()
+add_test(NAME snapshots.failure_report
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/snapshots/failure_report_test.py $<TARGET_FILE:nines>)
+add_test(NAME mutation.patches_apply
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutation/mutation_test.py --check)
+set_tests_properties(snapshots.failure_report mutation.patches_apply
+  PROPERTIES LABELS reference TIMEOUT 120)
 # Confidence intervals of generated topologies, against the exact solver.
 foreach(grammar mechanisms combinations)
   add_test(NAME coverage.${grammar} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/coverage/coverage.py
@@ -55,7 +63,7 @@ foreach(grammar mechanisms combinations)
     PROCESSORS 2)
 endforeach()
 # Chooses the recorded topologies.
-add_executable(nines_choose figures/choose.cpp)
+add_executable(nines_choose snapshots/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_quick)
 
 add_executable(nines_agreement agreement/agreement_table.cpp)
@@ -181,7 +189,7 @@ if(NINES_GUI)
     gui/layout_test.cpp LIBRARIES nines_editing)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
-  # The window for the scripts of figures/varied.
+  # The window for the scripts of snapshots/generated_inputs.
   add_executable(nines_driven gui/driven.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
   add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/file_on_disk_test.cpp

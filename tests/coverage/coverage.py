@@ -5,7 +5,7 @@
     tests/coverage/coverage.py PROGRAM GRAMMAR --cases N  so many
     tests/coverage/coverage.py PROGRAM GRAMMAR --show N   prints one topology and its options
 
-The grammar (see ../figures/grammar.py) makes topologies that combine a frequent, harmless cause with
+The grammar (see ../snapshots/grammar.py) makes topologies that combine a frequent, harmless cause with
 a rare, severe one. Odd cases run for a year from new, and only their downtime is judged. Even cases
 run in the steady state, for which the solver also gives lost writes and failed requests.
 """
@@ -21,7 +21,7 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "figures"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "snapshots"))
 from grammar import Luck, rules_in, text_of
 
 SECTIONS = ("domains", "crews", "components", "links", "groups", "alerts", "work", "experiments")

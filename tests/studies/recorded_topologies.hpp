@@ -12,7 +12,7 @@ namespace nines::test {
 /// Each text has its name as a comment in the first line.
 inline std::vector<std::string> recorded_topologies() {
   std::vector<std::string> all;
-  for (const char* name : {"tests/figures/written.yaml", "tests/figures/generated.yaml"}) {
+  for (const char* name : {"tests/snapshots/written.yaml", "tests/snapshots/generated.yaml"}) {
     const std::string text = content(source_path(name));
     for (std::size_t at = text.find("--- # "); at != std::string::npos;) {
       const std::size_t next = text.find("--- # ", at + 1);

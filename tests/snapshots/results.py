@@ -2,11 +2,11 @@
 """Holds every figure of `nines run`, `solve` and `spof` to the recorded ones: of the library, and of small
 topologies that together have nearly all keys of the language and pairs of mechanisms that may meet.
 
-    tests/figures/figures.py PROGRAM                  compares, and exits with 1 if some differ
-    tests/figures/figures.py PROGRAM --record         writes recorded.txt anew
-    tests/figures/figures.py PROGRAM --against OTHER  every figure that two programs give differently
+    tests/snapshots/results.py PROGRAM [TOPOLOGY…]      compares, and exits with 1 if some differ
+    tests/snapshots/results.py PROGRAM --record         writes results.txt anew
+    tests/snapshots/results.py PROGRAM --against OTHER  every figure that two programs give differently
 
-recorded.txt has a line for each answer: the topology, the command, a digest of all figures, and the
+results.txt has a line for each answer: the topology, the command, a digest of all figures, and the
 values that people look at first. A line that changes belongs into the commit that changes it.
 """
 import argparse
@@ -21,11 +21,14 @@ import sys
 import tempfile
 import time
 
+import output_cache
+
 HERE = pathlib.Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
 LIBRARY = SOURCE / "topologies" / "library"
-RECORDED = HERE / "recorded.txt"
+RECORDED = HERE / "results.txt"
 RUNS = [16, 1600]  # at least, and at most
+REPORTED = 3  # mismatches that are explained in full
 QUICK_S = 0.6
 SLOW_S = 1.0
 RUN = ["run", "--threads", "1"]
@@ -157,12 +160,13 @@ def difference(old: str, new: str) -> str:
     before, after = values(old), values(new)
     changed = [f"{key} {told(key, before.get(key, '0'))} → {told(key, after.get(key, '0'))}" for key in {**before, **after}
                if before.get(key) != after.get(key)]
-    return ", ".join(changed) or "figures that the record has no values of; --against shows them"
+    return ", ".join(changed) or "the main values are unchanged"
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
+    parser.add_argument("topologies", nargs="*")
     parser.add_argument("--record", action="store_true")
     parser.add_argument("--against", metavar="OTHER")
     asked = parser.parse_args()
@@ -185,6 +189,9 @@ def main() -> int:
         if names != set(files):
             print(f"not recorded, or gone: {', '.join(sorted(names ^ set(files)))}; --record writes the record anew")
             return 1
+        if unknown := set(asked.topologies) - names:
+            sys.exit(f"no such topology: {', '.join(sorted(unknown))}")
+        lines = {key: text for key, text in lines.items() if not asked.topologies or key.split(" | ")[0] in asked.topologies}
         differ = 0
 
         def compare(key: str) -> str:
@@ -195,12 +202,18 @@ def main() -> int:
                 return "\n".join(f"{key}: {path} {old.get(path)} → {new.get(path)}" for path in {**old, **new}
                                  if old.get(path) != new.get(path))
             now = line((name, command.split()), new)
-            return "" if now == lines[key] else f"{key}: {difference(lines[key], now)}"
+            recorded_digest = lines[key].rsplit(" | ", 1)[1].split()[0]
+            output = "\n".join(f"{path} {value}" for path, value in new.items())
+            if now == lines[key]:
+                output_cache.save(key, recorded_digest, output)
+                return ""
+            inputs = {files[name].name: files[name].read_text(encoding="utf-8")}
+            return f"{key}: {difference(lines[key], now)}\n{output_cache.explain(key, recorded_digest, inputs, output)}"
 
         for found in pool.map(compare, lines):
             if found:
                 differ += 1
-                print(found, flush=True)
+                print(found if asked.against or differ <= REPORTED else found.split("\n")[0], flush=True)
     print(f"{len(lines)} answers, {differ} with other figures than {asked.against or 'recorded'}")
     return int(differ > 0)
 

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Holds what whole commands print to said.txt, line by line: an imported topology, a fitted law, a plan,
+"""Holds what whole commands print to commands.txt, line by line: an imported topology, a fitted law, a plan,
 an export, the text of a result.
 
-    tests/figures/said.py PROGRAM            compares, and exits with 1 if something differs
-    tests/figures/said.py PROGRAM --record   writes said.txt anew, for its commands ("$ nines …")
+    tests/snapshots/commands.py PROGRAM            compares, and exits with 1 if something differs
+    tests/snapshots/commands.py PROGRAM --record   writes commands.txt anew, for its commands ("$ nines …")
 
 The commands run one after the other in a folder with the files of inputs/.
 """
@@ -17,7 +17,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-SAID = HERE / "said.txt"
+SAID = HERE / "commands.txt"
 # How long something took is another each time.
 TOOK = re.compile(r"(?<=\S)   (\x1b\[2m)?\d+\.\d s(\x1b\[0m)?$|(?<=  ) in [\d.]+ m?s$|, in [\d.]+ m?s", re.MULTILINE)
 
@@ -53,7 +53,9 @@ def main() -> int:
     if "--record" in sys.argv:
         SAID.write_text(now, encoding="utf-8")
     elif now != expected:
-        print("\n".join(difflib.unified_diff(expected.splitlines(), now.splitlines(), "expected", "said", "", "", 1)))
+        for old, new in zip(*(re.split(r"^(?=\$ )", text, flags=re.MULTILINE) for text in (expected, now))):
+            if diff := list(difflib.unified_diff(old.splitlines(), new.splitlines(), lineterm="", n=2)):
+                print("\n".join([old.split("\n")[0], "---- diff (- recorded, + now)", *diff[2:]]))
         return 1
     return 0
 

@@ -1,4 +1,4 @@
-// Prints tests/figures/generated.yaml: few generated topologies that together have nearly all keys
+// Prints tests/snapshots/generated.yaml: few generated topologies that together have nearly all keys
 // and pairs of mechanisms that were met among thousands, and some that `solve` answers.
 // `nines_choose [DRAFTS]`
 #include <chrono>

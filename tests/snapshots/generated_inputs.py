@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Holds what the programs say of generated inputs to the digests in varied.txt: of changed topologies,
+"""Holds what the programs say of generated inputs to the digests in generated_inputs.txt: of changed topologies,
 configurations, tables, studies, command lines, and what people do in the window.
 
-    tests/figures/varied.py PROGRAM [NAME…]           compares, and exits with 1 if something differs
-    tests/figures/varied.py PROGRAM --record [NAME…]  writes these lines of varied.txt anew
-    tests/figures/varied.py PROGRAM --against OTHER   every line that two programs print differently
-    tests/figures/varied.py PROGRAM --show NAME…      the commands, and what they print
+    tests/snapshots/generated_inputs.py PROGRAM [NAME…]           compares, and exits with 1 if something differs
+    tests/snapshots/generated_inputs.py PROGRAM --record [NAME…]  writes these lines of generated_inputs.txt anew
+    tests/snapshots/generated_inputs.py PROGRAM --against OTHER   every line that two programs print differently
+    tests/snapshots/generated_inputs.py PROGRAM --show NAME…      the commands, and what they print
 
-A NAME is a grammar of varied/ ("tables") or one of its cases ("tables/17"). The rule `case` of a grammar
+A NAME is a grammar of grammars/ ("tables") or one of its cases ("tables/17"). The rule `case` of a grammar
 makes a script for bash, which runs in a folder of its own; `in` leads to inputs/. The rule `cases` is their
 number, or names the topologies of which each has one: as t.yaml, and changed as changed-1.yaml and so on.
 """
@@ -22,13 +22,15 @@ import re
 import sys
 import tempfile
 
-from changed import changed
-from figures import HERE, SOURCE, texts_of_topologies
+import output_cache
+from commands import printed
 from grammar import Luck, Rules, rules_in, text_of
-from said import printed
+from results import HERE, SOURCE, texts_of_topologies
+from yaml_edits import changed
 
-RECORDED = HERE / "varied.txt"
+RECORDED = HERE / "generated_inputs.txt"
 CHANGED = 12  # copies of a topology
+REPORTED = 3  # mismatches that are explained in full
 # No input excuses these.
 BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|syntax error|Traceback|"
                     r"out of memory|basic_string|std::|map::at|vector::|\bstod\b|\bsto[il]\b|bad_variant|bad optional|\bnan\b")
@@ -36,7 +38,7 @@ BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|comman
 
 @functools.cache
 def grammars() -> dict[str, Rules]:
-    return {path.stem: rules_in(path) for path in sorted((HERE / "varied").glob("*.txt"))}
+    return {path.stem: rules_in(path) for path in sorted((HERE / "grammars").glob("*.txt"))}
 
 
 @functools.cache
@@ -52,20 +54,37 @@ def cases() -> list[str]:
             for name in (range(1, int(which) + 1) if which.isdigit() else topologies(which))]
 
 
-def said_of(program: str, case: str) -> str:
-    """The script of a case, and what it prints."""
+def inputs_of(case: str) -> dict[str, str]:
+    """Returns the case's "script", and its topologies by file name."""
     family, name = case.split("/")
     rules, luck = grammars()[family], Luck(case)
-    script = text_of(rules, "case", luck)
+    inputs = {"script": text_of(rules, "case", luck)}
+    if not rules["cases"][0].isdigit():
+        text = inputs["t.yaml"] = topologies(rules["cases"][0])[name]
+        for number in range(CHANGED if "changed-" in inputs["script"] else 0):
+            other = changed(changed(text, luck) if number % 3 == 2 else text, luck)
+            inputs[f"changed-{number + 1}.yaml"] = other
+    return inputs
+
+
+def said_of(program: str, case: str) -> str:
+    """The script of a case, and what it prints."""
+    files = inputs_of(case)
+    script = files.pop("script")
     with tempfile.TemporaryDirectory() as folder:
         os.symlink(HERE / "inputs", f"{folder}/in")
-        if not rules["cases"][0].isdigit():
-            text = topologies(rules["cases"][0])[name]
-            pathlib.Path(folder, "t.yaml").write_text(text, encoding="utf-8")
-            for number in range(CHANGED if "changed-" in script else 0):
-                other = changed(changed(text, luck) if number % 3 == 2 else text, luck)
-                pathlib.Path(folder, f"changed-{number + 1}.yaml").write_text(other, encoding="utf-8")
+        for name, text in files.items():
+            pathlib.Path(folder, name).write_text(text, encoding="utf-8")
         return f"{script}\n----\n{printed(program, script, folder)}".replace(folder, "~")
+
+
+def report(case: str, recorded_digest: str | None, text: str) -> str:
+    """Explains a mismatch. An edited topology is shown as its diff from t.yaml."""
+    inputs = inputs_of(case)
+    for name in (name for name in inputs if name.startswith("changed-")):
+        diff = difflib.unified_diff(inputs["t.yaml"].splitlines(), inputs[name].splitlines(), lineterm="", n=0)
+        inputs[name] = "\n".join(list(diff)[2:])
+    return output_cache.explain(case, recorded_digest, inputs, text.split("\n----\n", 1)[1])
 
 
 def digest(text: str) -> str:
@@ -111,8 +130,13 @@ def main() -> int:
     differ = [case for case in chosen if digests[case] != expected.get(case)]
     for case in differ if before else []:
         print("\n".join(difflib.unified_diff(before[case].splitlines(), now[case].splitlines(), case, case, "", "", 0)))
-    if differ and not before:
-        print(f"other than recorded; --against shows how: {' '.join(differ[:40])}")
+    if not before:
+        for case in set(chosen) - set(differ):
+            output_cache.save(case, digests[case], now[case].split("\n----\n", 1)[1])
+        for case in differ[:REPORTED]:
+            print(report(case, expected.get(case), now[case]))
+        if differ[REPORTED:]:
+            print(f"also changed (name a case to see it): {' '.join(differ[REPORTED:REPORTED + 40])}")
     print("\n".join([*broken, f"{len(chosen)} cases, {len(differ)} differ, {len(broken)} lines tell of a fault"]))
     return int(bool(differ or broken or not chosen))
 

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Puts small mistakes into the code, and tells which of them the tests notice.
 
-    tests/mistakes/mistakes.py [--from FILE] [PART OF A TITLE OR OF A FILE'S NAME…]
+    tests/mutation/mutation_test.py [--from FILE] [--check] [PART OF A TITLE OR OF A FILE'S NAME…]
 
-The mistakes stand in mistakes.txt. All of them are built into one copy of the sources, build/mistakes, each
+The mistakes stand in mutations.txt. All of them are built into one copy of the sources, build/mistakes, each
 behind a switch. Every command that has recorded figures, a text or a digest, and every test that takes no
 longer than seconds, then looks at all mistakes at once. Where it fails, they are halved until one is left:
 that is noticed if the test fails with it alone, and passes without. What has noticed a mistake looks first
@@ -31,11 +31,11 @@ from typing import NamedTuple
 from switches import switched
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
-COPY = SOURCE / "build" / "mistakes"
-sys.path.append(str(SOURCE / "tests" / "figures"))
-import figures  # noqa: E402
-import said  # noqa: E402
-import varied  # noqa: E402
+COPY = SOURCE / "build" / "mutation"
+sys.path.append(str(SOURCE / "tests" / "snapshots"))
+import results as figures  # noqa: E402
+import commands as said  # noqa: E402
+import generated_inputs as varied  # noqa: E402
 
 FLOORS = ("engine", "models", "topologies", "studies", "gui")
 # Which tests of which programs look: those that take seconds.
@@ -51,7 +51,7 @@ ENOUGH = 0.95
 LONGEST_S = 60.0  # for a test of which it is not known how long it takes
 QUICK_S = 8.0  # tests with a longer limit find out which mistake they have met only after all others
 NOTICED = COPY / "noticed.json"  # by title: what noticed it the last time
-WHOLE = "all of"  # a script of tests/figures, of which the parts may not show what the whole does
+WHOLE = "all of"  # a script of tests/snapshots, of which the parts may not show what the whole does
 
 Lines = list[tuple[str, str]]  # "-" goes, "+" comes, " " stays
 
@@ -60,6 +60,10 @@ class Mistake(NamedTuple):
     title: str
     file: str
     text: str  # the whole file, with the mistake
+
+
+class StalePatch(Exception):
+    """The lines of a patch are no longer found exactly once in the sources."""
 
 
 class Look:
@@ -82,7 +86,7 @@ class Look:
         if self.kind == "varied":
             return varied.digest(varied.said_of(program, self.name)) == self.expected
         if self.kind == WHOLE:
-            command = [COPY / "tests" / "figures" / self.name, program]
+            command = [COPY / "tests" / "snapshots" / self.name, program]
             return subprocess.run(command, stdout=subprocess.DEVNULL, check=False).returncode == 0
         if self.kind == "said":
             with tempfile.TemporaryDirectory() as folder:
@@ -109,7 +113,7 @@ def made(title: str, lines: Lines, texts: dict[str, list[str]]) -> Mistake:
     places = [(name, i) for name, text in texts.items() for i in range(len(text))
               if text[i].strip() == there[0] and [line.strip() for line in text[i:i + len(there)]] == there]
     if len(places) != 1:
-        sys.exit(f"{title}: stands there {len(places)} times: {there[0]}")
+        raise StalePatch(f"stale patch, matches {len(places)} places: {title}\n    {there[0]}")
     name, at = places[0]
     old = iter(texts[name][at:at + len(there)])
     indent = re.match(" *", texts[name][at])[0]
@@ -119,6 +123,22 @@ def made(title: str, lines: Lines, texts: dict[str, list[str]]) -> Mistake:
         if sign != "-":
             new.append(kept)
     return Mistake(title, name, "\n".join([*texts[name][:at], *new, *texts[name][at + len(there):]]))
+
+
+def apply_patches(patches: list[tuple[str, Lines]], texts: dict[str, list[str]]) -> list[Mistake]:
+    """Returns the patches that still apply, and prints the stale ones."""
+    files_by_line = collections.defaultdict(set)
+    for name, text in texts.items():
+        for line in text:
+            files_by_line[line.strip()].add(name)
+    applied = []
+    for title, lines in patches:
+        first = next(text for sign, text in lines if sign != "+")
+        try:
+            applied.append(made(title, lines, {name: texts[name] for name in files_by_line[first]}))
+        except StalePatch as stale:
+            print(stale)
+    return applied
 
 
 def copy_with(mistakes: list[Mistake], names: list[str]) -> list[set[int]]:
@@ -145,7 +165,7 @@ def copy_with(mistakes: list[Mistake], names: list[str]) -> list[set[int]]:
 
 
 def build(mistakes: list[Mistake]) -> None:
-    flags = f"-w -Wno-error -include {COPY}/tests/mistakes/made.hpp"
+    flags = f"-w -Wno-error -include {COPY}/tests/mutation/made.hpp"
     for command in (["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_CXX_FLAGS_RELEASE=-O1", f"-DCMAKE_CXX_FLAGS={flags}",
                      "-DCMAKE_UNITY_BUILD_BATCH_SIZE=12", "-DNINES_BENCHMARKS=OFF", "-DNINES_PYTHON=OFF"],
                     ["cmake", "--build", "build", "--target", "nines", "nines-figures", "nines_driven", *SUITES, "--", "-k", "0"]):
@@ -164,10 +184,10 @@ def looks(folder: pathlib.Path) -> list[Look]:
     files = figures.topologies(folder)
     found = [Look("figures", key, line, str(files[key.split(" | ")[0]].parent)) for key, line in figures.recorded().items()]
     found += [Look("varied", case, digest) for case, digest in varied.recorded().items()]
-    found += [Look(WHOLE, "said.py"), Look(WHOLE, "alike.py")]
+    found += [Look(WHOLE, "commands.py"), Look(WHOLE, "equivalent_inputs.py")]
     # One command at a time begins with what those before it have left.
     before = folder / "0"
-    shutil.copytree(SOURCE / "tests" / "figures" / "inputs", before)
+    shutil.copytree(SOURCE / "tests" / "snapshots" / "inputs", before)
     for number, text in enumerate(re.split(r"^(?=\$ )", said.SAID.read_text(encoding="utf-8"), flags=re.MULTILINE)[1:]):
         command = text[2:].split("\n")[0]
         found.append(Look("said", command, text, str(before)))
@@ -295,14 +315,19 @@ class Search:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("parts", nargs="*", default=[""])
-    parser.add_argument("--from", dest="file", type=pathlib.Path, default=SOURCE / "tests" / "mistakes" / "mistakes.txt")
+    parser.add_argument("--from", dest="file", type=pathlib.Path, default=SOURCE / "tests" / "mutation" / "mutations.txt")
+    parser.add_argument("--check", action="store_true", help="only check that every patch still applies")
     asked = parser.parse_args()
     names = [name for name in subprocess.run(["git", "ls-files", "-co", "--exclude-standard"], cwd=SOURCE,
                                              capture_output=True, text=True, check=True).stdout.splitlines()
              if (SOURCE / name).is_file()]
     texts = {name: (SOURCE / name).read_text(encoding="utf-8").split("\n")
              for name in names if name.endswith((".cpp", ".hpp")) and name.split("/")[0] in FLOORS}
-    mistakes = [made(title, lines, texts) for title, lines in written(asked.file)]
+    patches = written(asked.file)
+    mistakes = apply_patches(patches, texts)
+    if asked.check:
+        print(f"{len(mistakes)} of {len(patches)} patches apply")
+        return int(len(mistakes) < len(patches))
     functions = copy_with(mistakes, names)
     build(mistakes)
     chosen = {number: one for number, one in enumerate(mistakes)

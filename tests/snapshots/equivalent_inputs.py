@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Holds topologies to others that say the same: what changes nothing in the world changes no figure.
 
-    tests/figures/alike.py PROGRAM [PART OF A NAME…]
+    tests/snapshots/equivalent_inputs.py PROGRAM [PART OF A NAME…]
 
 The topologies of the recorded figures get a network in which nothing fails, a crew of which there are
 enough, and a load that nobody feels. Exits with 1 if a figure of what was there before differs. Without a
@@ -16,7 +16,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 
-from figures import topologies
+from results import topologies
 
 RUN = ["run", "--threads", "1", "--runs", "16", "--horizon", "30d", "--plain", "--csv", "--quiet"]
 # What the largest part is that may be lost is looked for among signals, of which a network has more.

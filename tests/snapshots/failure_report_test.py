@@ -1,0 +1,50 @@
+#!/usr/bin/env python3
+"""Checks that a failing snapshot test prints its input and a diff: failure_report_test.py NINES"""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
+
+
+class FailureReport(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def changed_program(self, sed_script):
+        """Returns a `nines` whose output is edited by sed."""
+        program = self.folder / "nines"
+        program.write_text(f"#!/bin/bash\nset -o pipefail\n'{PROGRAM}' \"$@\" 2>&1 | "
+                           f"sed -E '{sed_script}'\n")
+        program.chmod(0o755)
+        return program
+
+    def run_script(self, script, program, case, exit_code):
+        done = subprocess.run([HERE / script, program, case], capture_output=True, text=True,
+                              env={**os.environ, "XDG_CACHE_HOME": str(self.folder / "cache")})
+        self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
+        return done.stdout
+
+    def test_generated_input_shows_script_and_output_then_a_diff_once_it_has_passed(self):
+        changed = self.changed_program("1s/^/CHANGED /")
+        report = self.run_script("generated_inputs.py", changed, "tables/1", 1)
+        self.assertRegex(report, r"(?s)---- script\n.*nines fit.*---- output now\n.*CHANGED ")
+        self.run_script("generated_inputs.py", PROGRAM, "tables/1", 0)
+        report = self.run_script("generated_inputs.py", changed, "tables/1", 1)
+        self.assertRegex(report, r"(?s)---- script\n.*nines fit.*---- diff")
+        self.assertRegex(report, r"(?m)^-(.*)\n\+CHANGED \1$")
+
+    def test_result_shows_the_topology_and_the_changed_value(self):
+        self.run_script("results.py", PROGRAM, "active-active", 0)
+        changed = self.changed_program(r's/"seed": *1\b/"seed": 2/')
+        report = self.run_script("results.py", changed, "active-active", 1)
+        self.assertIn("policy: active_active", report)
+        self.assertRegex(report, r"(?m)^-(.*seed) 1\n\+\1 2$")
+
+
+if __name__ == "__main__":
+    unittest.main()
