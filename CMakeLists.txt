@@ -62,6 +62,7 @@ target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(gvc REQUIRED IMPORTED_TARGET libgvc)
+pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 find_package(fmt REQUIRED)
 find_package(Boost 1.74 REQUIRED)
 find_package(Eigen3 REQUIRED)  # 3.4, or 5

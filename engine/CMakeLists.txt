@@ -2,35 +2,37 @@
 add_library(nines_engine STATIC
   base/check.cpp base/cores.cpp base/deadline.cpp
   base/json.cpp
-  base/text.cpp
+  base/text.cpp base/utf8.cpp
   random/arithmetic.cpp
-  random/composed.cpp random/distribution.cpp random/empirical.cpp
-  random/lanes.cpp
+  random/composed.cpp random/derived.cpp random/distribution.cpp random/empirical.cpp
+  random/simd_kernels.cpp
   random/random.cpp
   random/response.cpp
-  random/within.cpp
-  contract/builder.cpp contract/held_still.cpp
+  random/conditional.cpp
+  contract/builder.cpp contract/what_if_state.cpp
   contract/state.cpp
-  statistics/interval.cpp
-  statistics/sketch.cpp
-  statistics/spans.cpp
+  statistics/confidence_interval.cpp
+  statistics/quantile_sketch.cpp
+  statistics/censored_times.cpp
   run/addresses.cpp
   run/blocks.cpp
   run/fluids.cpp
-  run/memo.cpp
-  run/simulate.cpp
-  run/simulate_acts.cpp)
+  run/evaluation_cache.cpp
+  run/simulator.cpp
+  run/simulator_actions.cpp
+  run/simulator_draws.cpp
+  run/simulator_setup.cpp)
 # The loop of all events: else up to 3 % of speed hang on how long the functions before it are.
-set_source_files_properties(run/simulate.cpp PROPERTIES COMPILE_OPTIONS "-falign-functions=64")
+set_source_files_properties(run/simulator.cpp PROPERTIES COMPILE_OPTIONS "-falign-functions=64")
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-  target_sources(nines_engine PRIVATE random/lanes_avx2.cpp random/lanes_avx512.cpp)
-  set_source_files_properties(random/lanes_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
-  set_source_files_properties(random/lanes_avx512.cpp PROPERTIES  # GCC bug 105593
+  target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)
+  set_source_files_properties(random/simd_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
+  set_source_files_properties(random/simd_avx512.cpp PROPERTIES  # GCC bug 105593
     COMPILE_OPTIONS "-mavx512f;-mavx512dq;$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
-  set_source_files_properties(random/lanes.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
+  set_source_files_properties(random/simd_kernels.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
 endif()
 target_link_libraries(nines_engine PUBLIC nines_flags fmt::fmt Threads::Threads
-  PRIVATE ${SLEEF_LIBRARY} TBB::tbb)
+  PRIVATE ${SLEEF_LIBRARY} TBB::tbb PkgConfig::utf8proc)
 target_link_libraries(nines_engine PRIVATE nlohmann_json::nlohmann_json)
 target_include_directories(nines_engine SYSTEM PRIVATE ${RANDOM123_INCLUDE})
 
@@ -39,14 +41,14 @@ add_library(nines_solver STATIC
   solve/chain.cpp
   solve/combine.cpp
   solve/explore.cpp
-  solve/explorer_acts.cpp
+  solve/explorer_events.cpp
   solve/explorer_state.cpp
-  solve/interval_laws.cpp
-  solve/levels.cpp
+  solve/interval_distributions.cpp
+  solve/fluid_levels.cpp
   solve/modules.cpp
   solve/phase_type.cpp
   solve/poisson.cpp
-  solve/sets.cpp
-  solve/steady.cpp
+  solve/minimal_sets.cpp
+  solve/steady_state.cpp
   solve/transient.cpp)
 target_link_libraries(nines_solver PUBLIC nines_engine PRIVATE Eigen3::Eigen)

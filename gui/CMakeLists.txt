@@ -5,13 +5,13 @@ set(CMAKE_AUTORCC ON)
 # Charts by themselves: reports will draw with them, too.
 add_library(nines_charts STATIC
   charts/chart.cpp
-  charts/draw.cpp
-  charts/draw.hpp
-  charts/figures.cpp
-  charts/study_figures.cpp
+  charts/chart_view.cpp
+  charts/chart_view.hpp
+  charts/result_charts.cpp
+  charts/study_charts.cpp
   style/phrases.cpp
   style/theme.cpp
-  style/words.cpp)
+  style/formatting.cpp)
 target_link_libraries(nines_charts PUBLIC nines_studies Qt6::Widgets Qt6::Charts Qt6::Svg
   Qt6::PrintSupport PRIVATE nines_quick)
 # The words signals and slots belong to the floors below.
@@ -27,7 +27,7 @@ set_target_properties(nines_editing PROPERTIES AUTOMOC OFF AUTORCC OFF)
 file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
   results/*.?pp start/*.?pp work/*.?pp)
-list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|words)\\.")  # of the charts
+list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|formatting)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
 

@@ -1,4 +1,4 @@
-// nines-gui: the front end.
+// Entry point of nines-gui: opens the main window, or exports charts and handouts without one.
 #include <cstdio>
 
 #include <QApplication>
@@ -15,32 +15,37 @@ namespace {
 
 using namespace nines::gui;
 
-constexpr int kWrongUsage = 2;
-constexpr int kBadInput = 3;
+constexpr int kUsageExitCode = 2;
+constexpr int kBadInputExitCode = 3;
 
-/// A name without a path is looked up in the library, as everywhere.
-QString found(const QString& name) {
+/// Returns `name` if it is a path; otherwise looks it up in the topology library, as the CLI does.
+QString resolve_topology_path(const QString& name) {
   if (QFileInfo::exists(name) || name.contains('/')) return name;
-  const std::string in_library = nines::library_path(name.toStdString());
-  return in_library.empty() ? name : QString::fromStdString(in_library);
+  const std::string library_file = nines::library_path(name.toStdString());
+  return library_file.empty() ? name : QString::fromStdString(library_file);
 }
 
-/// Each path may be empty.
-void write_sheets(const QString& file, const QString& handout, const QString& notes) {
-  const nines::Lesson lesson = nines::read_lesson(file.toStdString());
-  const nines::cli::Language language = nines::cli::language_of(lesson);
-  QTranslator of_drawings;
-  if (language == nines::cli::Language::korean && of_drawings.load(":/translations/nines_ko"))
-    QApplication::installTranslator(&of_drawings);
-  const std::atomic<bool> never{false};
-  if (!handout.isEmpty()) save_sheet(lesson, nines::cli::handout_of(lesson, language), handout);
-  if (!notes.isEmpty()) save_sheet(lesson, nines::cli::notes_of(lesson, language, never), notes);
+/// Writes the handout and the teacher's notes of a lesson. An empty output path skips that sheet.
+void write_lesson_sheets(const QString& lesson_path, const QString& handout_path,
+                         const QString& notes_path) {
+  const nines::Lesson lesson = nines::read_lesson(lesson_path.toStdString());
+  const nines::report::Language language = nines::report::detect_language(lesson);
+  QTranslator diagram_translator;
+  if (language == nines::report::Language::korean &&
+      diagram_translator.load(":/translations/nines_ko"))
+    QApplication::installTranslator(&diagram_translator);
+  const std::atomic<bool> never_cancelled{false};
+  if (!handout_path.isEmpty())
+    save_sheet(lesson, nines::report::make_handout(lesson, language), handout_path);
+  if (!notes_path.isEmpty())
+    save_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
+               notes_path);
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  // Options first: --help and --export work without a display.
+  // Parse options before creating the QApplication, so that --help and --export need no display.
   QCommandLineParser parser;
   parser.setApplicationDescription(
       "Draw a topology, run it, watch it fail.\n\nExamples:\n  nines-gui web-shop\n"
@@ -48,19 +53,19 @@ int main(int argc, char** argv) {
   parser.addPositionalArgument("FILE", "A topology, a name of the library, or a lesson.", "[FILE]");
   const QCommandLineOption help({"h", "help"}, "Shows this help.");
   const QCommandLineOption version({"v", "version"}, "Shows the version.");
-  const QCommandLineOption figures(
+  const QCommandLineOption export_option(
       "export", "Simulates FILE and writes its charts, without a window.", "FILE");
   const QCommandLineOption charts("charts", "With --export: where to write them.", "DIR");
   const QCommandLineOption dark("dark", "With --export: for a dark ground.");
   const QCommandLineOption handout(
       "handout", "Writes the handout of the lesson FILE, as PDF or HTML.", "PAGE");
   const QCommandLineOption notes("notes", "Writes its notes for the teacher.", "PAGE");
-  parser.addOptions({help, version, figures, charts, dark, handout, notes});
+  parser.addOptions({help, version, export_option, charts, dark, handout, notes});
   QStringList arguments;
   for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
   if (!parser.parse(arguments)) {
     std::fprintf(stderr, "nines-gui: %s\n", qPrintable(parser.errorText()));
-    return kWrongUsage;
+    return kUsageExitCode;
   }
   if (parser.isSet(help)) {
     std::printf("%s", qPrintable(parser.helpText()));
@@ -70,30 +75,30 @@ int main(int argc, char** argv) {
     std::printf("nines-gui %s, Qt %s\n", nines::version_with_commit().c_str(), qVersion());
     return 0;
   }
-  if (parser.isSet(figures) != parser.isSet(charts)) {
+  if (parser.isSet(export_option) != parser.isSet(charts)) {
     std::fprintf(stderr, "nines-gui: --export FILE and --charts DIR go together\n");
-    return kWrongUsage;
+    return kUsageExitCode;
   }
   const bool writes_sheets = parser.isSet(handout) || parser.isSet(notes);
   if (writes_sheets && parser.positionalArguments().size() != 1) {
     std::fprintf(stderr, "nines-gui: --handout and --notes need the file of a lesson\n");
-    return kWrongUsage;
+    return kUsageExitCode;
   }
-  if (parser.isSet(figures) || writes_sheets) {
+  if (parser.isSet(export_option) || writes_sheets) {
     if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication app(argc, argv);
     QApplication::setStyle("Fusion");
     try {
       if (writes_sheets) {
-        write_sheets(parser.positionalArguments().front(), parser.value(handout),
-                     parser.value(notes));
+        write_lesson_sheets(parser.positionalArguments().front(), parser.value(handout),
+                            parser.value(notes));
       }
-      if (!parser.isSet(figures)) return 0;
-      export_charts(found(parser.value(figures)), parser.value(charts),
+      if (!parser.isSet(export_option)) return 0;
+      export_charts(resolve_topology_path(parser.value(export_option)), parser.value(charts),
                     parser.isSet(dark) ? dark_theme() : light_theme());
     } catch (const std::exception& error) {
       std::fprintf(stderr, "nines-gui: %s\n", error.what());
-      return kBadInput;
+      return kBadInputExitCode;
     }
     return 0;
   }
@@ -108,9 +113,11 @@ int main(int argc, char** argv) {
   }
   MainWindow window;
   window.show();
-  const bool taken = window.offer_recoveries();
+  const bool recovered = window.offer_recoveries();
   const QStringList files = parser.positionalArguments();
-  // What was just taken back is not put away for it.
-  if (!taken) files.isEmpty() ? window.show_start() : void(window.open(found(files.front())));
+  // A recovered document takes precedence over the start page and the FILE argument.
+  if (!recovered)
+    files.isEmpty() ? window.show_start_page()
+                    : void(window.open(resolve_topology_path(files.front())));
   return QApplication::exec();
 }

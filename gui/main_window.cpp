@@ -15,9 +15,9 @@
 #include <QToolTip>
 
 #include "gui/compare/what_if_menu.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
 #include "gui/style/phrases.hpp"
-#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "studies/version/version.hpp"
 #include "topologies/document/document.hpp"
@@ -32,26 +32,26 @@ QString settings_file(const QString& folder) {
   return base + "/nines-gui.ini";
 }
 
-/// With the state of programs (XDG Base Directory Specification 0.8; Qt knows it from 6.7 on), and
-/// what an earlier release left among their data comes along.
+/// Returns the folder for recovery files, under $XDG_STATE_HOME (XDG Base Directory Specification
+/// 0.8; Qt supports it only from 6.7). Moves an older folder there from the data directory.
 QString recovery_folder(const QString& folder) {
   if (!folder.isEmpty()) return folder + "/recovery";
-  const QString data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
-  QString state = qEnvironmentVariable("XDG_STATE_HOME");
-  if (!QDir::isAbsolutePath(state)) state = QDir::homePath() + "/.local/state";
-  state += "/" + QDir(data).dirName();
-  if (!QDir(state + "/recovery").exists() && QDir(data + "/recovery").exists()) {
-    QDir().mkpath(state);
-    QDir().rename(data + "/recovery", state + "/recovery");
+  const QString data_dir = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+  QString state_dir = qEnvironmentVariable("XDG_STATE_HOME");
+  if (!QDir::isAbsolutePath(state_dir)) state_dir = QDir::homePath() + "/.local/state";
+  state_dir += "/" + QDir(data_dir).dirName();
+  if (!QDir(state_dir + "/recovery").exists() && QDir(data_dir + "/recovery").exists()) {
+    QDir().mkpath(state_dir);
+    QDir().rename(data_dir + "/recovery", state_dir + "/recovery");
   }
-  return state + "/recovery";
+  return state_dir + "/recovery";
 }
 
 }  // namespace
 
 MainWindow::MainWindow(const QString& settings_folder)
     : settings_(settings_file(settings_folder), QSettings::IniFormat) {
-  use_style();
+  install_style();
   set_text_scale(1.0);
   setObjectName("main");
   setAcceptDrops(true);
@@ -61,16 +61,16 @@ MainWindow::MainWindow(const QString& settings_folder)
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
     box.button(QMessageBox::Discard)->setText(tr("Do not save"));
     const int answer = box.exec();
-    return answer == QMessageBox::Save      ? Answer::save
-           : answer == QMessageBox::Discard ? Answer::discard
-                                            : Answer::cancel;
+    return answer == QMessageBox::Save      ? SaveChoice::save
+           : answer == QMessageBox::Discard ? SaveChoice::discard
+                                            : SaveChoice::cancel;
   };
   ask_about_conflict = [this] { return show_conflict_dialog(); };
-  ask_name = [this](const QString& title, const QString& before) {
-    bool yes = false;
-    const QString name =
-        QInputDialog::getText(this, title, tr("Its name:"), QLineEdit::Normal, before, &yes);
-    return yes ? name.trimmed() : QString();
+  ask_name = [this](const QString& title, const QString& initial_name) {
+    bool accepted = false;
+    const QString name = QInputDialog::getText(this, title, tr("Its name:"), QLineEdit::Normal,
+                                               initial_name, &accepted);
+    return accepted ? name.trimmed() : QString();
   };
   scene_ = new CanvasScene(document_, this);
   make_pages();
@@ -80,46 +80,46 @@ MainWindow::MainWindow(const QString& settings_folder)
   recovery_ = std::make_unique<Recovery>(document_, recovery_folder(settings_folder));
 
   connect(&document_, &Document::changed, this, [this] {
-    said_->clear();  // it was about the text before
-    show_outline();
-    show_title();
+    status_label_->clear();  // the message referred to the previous text
+    update_outline();
+    update_title();
   });
-  connect(&file_watcher_, &FileWatcher::touched, this, &MainWindow::check_file);
-  connect(&found_, &Problems::changed, this, &MainWindow::show_problems);
-  connect(&found_, &Problems::show_in_text, this, &MainWindow::show_problem);
-  connect(&document_, &Document::path_changed, this, &MainWindow::show_title);
-  connect(&document_.undo_stack(), &QUndoStack::cleanChanged, this, &MainWindow::show_title);
+  connect(&file_watcher_, &FileWatcher::file_touched, this, &MainWindow::check_for_external_change);
+  connect(&problems_, &Problems::changed, this, &MainWindow::update_problems_table);
+  connect(&problems_, &Problems::show_in_text_requested, this, &MainWindow::go_to_problem);
+  connect(&document_, &Document::path_changed, this, &MainWindow::update_title);
+  connect(&document_.undo_stack(), &QUndoStack::cleanChanged, this, &MainWindow::update_title);
   resize(1366, 768);
   restoreGeometry(settings_.value("geometry").toByteArray());
   fit_to_screen();
   set_dark(settings_.value("dark", false).toBool());
   set_text_size(settings_.value("text-size", 100).toInt());
   const QString language = settings_.value("language").toString();
-  speak(!language.isEmpty()                               ? language
-        : QLocale::system().language() == QLocale::Korean ? "ko"
-                                                          : "en");
-  next_step_->set_resting(false);
-  show_problems();
-  show_outline();
-  show_title();
-  show_recent();
+  apply_language(!language.isEmpty()                               ? language
+                 : QLocale::system().language() == QLocale::Korean ? "ko"
+                                                                   : "en");
+  next_step_bar_->set_suppressed(false);
+  update_problems_table();
+  update_outline();
+  update_title();
+  update_recent_files();
 }
 
-/// A saved size may be that of another screen, or of the window while it was maximised.
+/// The saved geometry may come from another screen or a maximised window, so clamp it.
 void MainWindow::fit_to_screen() {
-  constexpr int kTitleBar = 40;
-  const QRect free = screen()->availableGeometry().adjusted(0, kTitleBar, 0, 0);
-  resize(size().boundedTo(free.size()));
-  if (!free.contains(geometry()))
-    setGeometry(QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, size(), free));
+  constexpr int kTitleBarHeight = 40;
+  const QRect available_area = screen()->availableGeometry().adjusted(0, kTitleBarHeight, 0, 0);
+  resize(size().boundedTo(available_area.size()));
+  if (!available_area.contains(geometry()))
+    setGeometry(QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, size(), available_area));
 }
 
 MainWindow::~MainWindow() {
-  // A field signals its value when it loses the focus, which must happen while its page is whole.
+  // A field emits its value on losing focus; make that happen before its page is destroyed.
   if (focusWidget() != nullptr) focusWidget()->clearFocus();
   disconnect(&document_, nullptr, this, nullptr);
-  disconnect(&found_, nullptr, this, nullptr);
-  delete centralWidget();  // its pages refer to the document
+  disconnect(&problems_, nullptr, this, nullptr);
+  delete centralWidget();  // the pages refer to `document_`, so they must be destroyed first
   disconnect(&document_.undo_stack(), nullptr, this, nullptr);
   qApp->removeTranslator(&translator_);
   qApp->removeTranslator(&library_translator_);
@@ -130,16 +130,16 @@ MainWindow::~MainWindow() {
 
 void MainWindow::set_language(const QString& language) {
   settings_.setValue("language", language);
-  speak(language);
+  apply_language(language);
 }
 
-/// Until somebody chooses a language, that of the system counts.
-void MainWindow::speak(const QString& language) {
+/// Installs the translators without saving the choice, so the system language can stay the default.
+void MainWindow::apply_language(const QString& language) {
   language_ = language;
   for (QTranslator* t : {&translator_, &library_translator_, &qt_translator_}) {
     qApp->removeTranslator(t);
   }
-  read_phrases(":/translations/phrases_" + language + ".txt");
+  load_phrases(":/translations/phrases_" + language + ".txt");
   if (language != "en") {
     if (translator_.load(":/translations/nines_" + language)) qApp->installTranslator(&translator_);
     if (library_translator_.load(":/translations/library_" + language)) {
@@ -155,125 +155,129 @@ void MainWindow::speak(const QString& language) {
 }
 
 void MainWindow::set_dark(bool dark) {
-  dark_ = dark;
+  is_dark_ = dark;
   settings_.setValue("dark", dark);
   actions_["dark"]->setChecked(dark);
   const Theme theme = dark ? dark_theme() : light_theme();
-  // Style sheets would keep the size of text from the widgets.
+  // Use a palette: a style sheet would stop widgets from inheriting the font size.
   qApp->setPalette(palette_of(theme));
   QToolTip::setPalette(palette_of(theme));
   refresh_theme();
 }
 
 void MainWindow::refresh_theme() {
-  const Theme theme = dark_ ? dark_theme() : light_theme();
-  for (const auto& [made, name] : icons_) made->setIcon(icon(name, theme));
-  run_->setIcon(icon_pixmap("run", theme.on_accent, 24));
-  tell_of_new_look(*this);
+  const Theme theme = is_dark_ ? dark_theme() : light_theme();
+  for (const auto& [icon_action, name] : action_icons_)
+    icon_action->setIcon(themed_icon(name, theme));
+  run_button_->setIcon(icon_pixmap("run", theme.on_accent, 24));
+  notify_appearance_changed(*this);
   scene_->set_theme(theme);
-  show_problems();
-  show_outline();
+  update_problems_table();
+  update_outline();
 }
 
 void MainWindow::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) {
-    texts_.again();
-    said_->clear();
-    show_recent();
-    scene_->set_theme(scene_->theme());  // it says what is wrong, too
+    retranslator_.retranslate();
+    status_label_->clear();
+    update_recent_files();
+    scene_->set_theme(scene_->theme());  // rebuilds the diagram, whose labels are translated
   }
-  // Network file systems do not report changes.
+  // Check the file on activation too, because network file systems do not report changes.
   if (event->type() == QEvent::ActivationChange && isActiveWindow()) {
-    QTimer::singleShot(0, this, &MainWindow::check_file);
+    QTimer::singleShot(0, this, &MainWindow::check_for_external_change);
   }
   QMainWindow::changeEvent(event);
 }
 
-// ---- What is said ----------------------------------------------------------------------------
+// ---- Status messages, selection and menus ----------------------------------------------------
 
-void MainWindow::say(const QString& what) {
-  said_->setText(what);
-  said_->setToolTip(what);
+void MainWindow::show_status_message(const QString& message) {
+  status_label_->setText(message);
+  status_label_->setToolTip(message);
 }
 
-void MainWindow::show_title() {
+void MainWindow::update_title() {
   setWindowTitle(QStringLiteral("%1[*] – nines").arg(document_.name()));
-  setWindowModified(document_.is_changed());
+  setWindowModified(document_.is_modified());
 }
 
-void MainWindow::thing_selected(const QStringList& names) {
-  sheet_->show_things(names);
-  brief_->show_things(names);
-  if (selecting_ || names.size() != 1) return;
-  selecting_ = true;
-  for (int row = 0; row < outline_->rowCount(); ++row) {
-    if (outline_->item(row, 1)->data(Qt::UserRole).toString() == names.front()) {
-      outline_->setCurrentCell(row, 1);
+void MainWindow::on_selection_changed(const QStringList& names) {
+  property_sheet_->set_selection(names);
+  brief_form_->set_selection(names);
+  if (is_syncing_selection_ || names.size() != 1) return;
+  is_syncing_selection_ = true;
+  for (int row = 0; row < outline_table_->rowCount(); ++row) {
+    if (outline_table_->item(row, 1)->data(Qt::UserRole).toString() == names.front()) {
+      outline_table_->setCurrentCell(row, 1);
     }
   }
-  selecting_ = false;
+  is_syncing_selection_ = false;
 }
 
-void MainWindow::rename(const QString& name) {
-  if (!written_at(document_.loaded().root, name.toStdString())) return;  // it has no name to change
-  QString plain = name;
-  plain.remove("domain:");
-  rename_to(name, ask_name(tr("Rename %1").arg(plain), plain));
+void MainWindow::prompt_rename(const QString& name) {
+  if (!locate_entry(document_.loaded().root, name.toStdString())) return;  // not a named YAML entry
+  QString bare_name = name;
+  bare_name.remove("domain:");
+  apply_rename(name, ask_name(tr("Rename %1").arg(bare_name), bare_name));
 }
 
-void MainWindow::rename_to(const QString& name, const QString& by) {
-  QString plain = name;
-  plain.remove("domain:");
-  if (by.isEmpty() || by == plain) return;
-  const std::string why = why_no_name(document_.loaded().root, by.toStdString());
-  if (!why.empty()) {
-    say(told(why));
+void MainWindow::apply_rename(const QString& name, const QString& new_name) {
+  QString bare_name = name;
+  bare_name.remove("domain:");
+  if (new_name.isEmpty() || new_name == bare_name) return;
+  const std::string error = validate_new_name(document_.loaded().root, new_name.toStdString());
+  if (!error.empty()) {
+    show_status_message(translate_message(error));
     return;
   }
-  const bool done = document_.change(tr("Rename %1 to %2").arg(plain, by), [&](DocumentEdit& edit) {
-    return rename_thing(edit, name.toStdString(), by.toStdString());
-  });
-  if (!done) return;
-  const QString now = (name.startsWith("domain:") ? "domain:" : "") + by;
-  scene_->select({now});
-  sheet_->show_thing(now);
+  const bool renamed =
+      document_.apply_edit(tr("Rename %1 to %2").arg(bare_name, new_name), [&](DocumentEdit& edit) {
+        return rename_element(edit, name.toStdString(), new_name.toStdString());
+      });
+  if (!renamed) return;
+  const QString qualified_name = (name.startsWith("domain:") ? "domain:" : "") + new_name;
+  scene_->select({qualified_name});
+  property_sheet_->show_element(qualified_name);
 }
 
-void MainWindow::context_menu(const QString& name, QPoint global) {
-  if (playback_->active()) {
+void MainWindow::show_context_menu(const QString& name, QPoint global_pos) {
+  if (playback_panel_->is_active()) {
     if (name.isEmpty()) return;
-    QMenu* menu = playback_->menu_for(name);
+    QMenu* menu = playback_panel_->make_context_menu(name);
     if (menu->isEmpty()) {
       delete menu;
       return;
     }
-    menu->popup(global);
+    menu->popup(global_pos);
     return;
   }
   auto* menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
-  add_what_ifs(*menu, name);
+  add_what_if_actions(*menu, name);
   for (const char* key : {"", "twin", "cut", "copy", "paste", "duplicate", "delete", "", "link",
                           "group", "domain", "service", "", "layout"}) {
     *key == '\0' ? void(menu->addSeparator()) : menu->addAction(actions_.at(key));
   }
-  menu->popup(global);
+  menu->popup(global_pos);
 }
 
-void MainWindow::add_what_ifs(QMenu& menu, const QString& thing) {
-  gui::add_what_ifs(menu, document_, thing, [this](const Words& name, const Loaded& alternative) {
-    if (!alternative.topology) {
-      const QString why = alternative.diagnostics.empty()
-                              ? QString()
-                              : told(alternative.diagnostics.front().message);
-      return say(tr("%1: that design does not work. %2").arg(name(), why));
-    }
-    compare_->what_if(name, alternative.topology);
-    show_page(Page::compare);
-  });
+void MainWindow::add_what_if_actions(QMenu& menu, const QString& element) {
+  gui::add_what_if_actions(
+      menu, document_, element,
+      [this](const TranslatableText& name, const LoadResult& alternative) {
+        if (!alternative.topology) {
+          const QString error = alternative.errors.empty()
+                                    ? QString()
+                                    : translate_message(alternative.errors.front().message);
+          return show_status_message(tr("%1: that design does not work. %2").arg(name(), error));
+        }
+        compare_page_->add_what_if(name, alternative.topology);
+        show_page(Page::compare);
+      });
 }
 
-void MainWindow::about() {
+void MainWindow::show_about_dialog() {
   QMessageBox::about(
       this, tr("About nines"),
       QStringLiteral("<h3>nines %1</h3><p>%2</p><p>Qt %3</p><p>%4</p>")
@@ -286,60 +290,63 @@ void MainWindow::about() {
 // ---- Pages -----------------------------------------------------------------------------------
 
 void MainWindow::show_page(Page page) {
-  if (front_->currentWidget() == room_) present(false);
-  front_->setCurrentWidget(outer_);
-  pages_->setCurrentIndex(static_cast<int>(page));
-  show_status();
+  if (central_stack_->currentWidget() == slide_view_) set_presentation_mode(false);
+  central_stack_->setCurrentWidget(main_splitter_);
+  page_tabs_->setCurrentIndex(static_cast<int>(page));
+  update_status_bar();
 }
-void MainWindow::show_start() {
-  if (front_->currentWidget() == room_) present(false);
-  front_->setCurrentWidget(start_);
-  show_status();
+void MainWindow::show_start_page() {
+  if (central_stack_->currentWidget() == slide_view_) set_presentation_mode(false);
+  central_stack_->setCurrentWidget(start_page_);
+  update_status_bar();
 }
-void MainWindow::show_tray(Tray tray) {
+void MainWindow::show_bottom_panel(BottomPanel panel) {
   show_page(Page::design);
-  tray_->setCurrentIndex(static_cast<int>(tray));
-  if (tray_->isHidden()) {
-    tray_->show();
-    size_panels();
+  bottom_panels_->setCurrentIndex(static_cast<int>(panel));
+  if (bottom_panels_->isHidden()) {
+    bottom_panels_->show();
+    resize_panels();
   }
-  if (outline_is_old_) show_outline();
-  show_status();
+  if (outline_is_stale_) update_outline();
+  update_status_bar();
 }
-void MainWindow::close_tray() {
-  tray_->hide();
-  if (is_narrow_) size_panels();
-  show_status();
+void MainWindow::close_bottom_panel() {
+  bottom_panels_->hide();
+  if (is_narrow_) resize_panels();
+  update_status_bar();
 }
-void MainWindow::show_side(Side side) {
+void MainWindow::show_side_tab(SideTab tab) {
   show_page(Page::design);
-  if (side_->isHidden() && !presenting_) close_tray();
-  side_->setCurrentIndex(static_cast<int>(side));
+  if (side_tabs_->isHidden() && !is_presenting_) close_bottom_panel();
+  side_tabs_->setCurrentIndex(static_cast<int>(tab));
 }
 
-void MainWindow::commit() {
-  sheet_->commit();
-  brief_->commit();
+void MainWindow::commit_pending_edits() {
+  property_sheet_->commit();
+  brief_form_->commit();
 }
 
 bool MainWindow::is_busy() const {
-  return results_->job().state() != RunJob::State::idle || results_->drawing().is_busy() ||
-         compare_->running() || plan_->running() || playback_->is_seeking() ||
-         results_->is_reporting() || structure_->running() || found_.is_busy() ||
-         start_->is_busy() || flow_->is_checking() || notes_.running();
+  return results_page_->job().state() != SimulationJob::State::idle ||
+         results_page_->drawing().is_busy() || compare_page_->is_running() ||
+         plan_page_->is_running() || playback_panel_->is_finding_outage() ||
+         results_page_->is_writing_report() || structure_panel_->is_running() ||
+         problems_.is_busy() || start_page_->is_busy() || lesson_flow_->is_checking() ||
+         teacher_notes_task_.is_running();
 }
 
-void MainWindow::run() {
-  commit();
+void MainWindow::run_simulation() {
+  commit_pending_edits();
   if (!document_.topology()) {
     show_page(Page::design);
-    say(found_.all().empty() ? next_step_->words()
-                             : tr("Something is wrong with the topology: see the problems."));
-    if (found_.all().size() > 1) show_tray(Tray::problems);
+    show_status_message(problems_.diagnostics().empty()
+                            ? next_step_bar_->message()
+                            : tr("Something is wrong with the topology: see the problems."));
+    if (problems_.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
     return;
   }
   show_page(Page::results);
-  results_->start();
+  results_page_->start();
 }
 
 }  // namespace nines::gui

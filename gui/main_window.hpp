@@ -1,4 +1,5 @@
-// The main window: draw it, run it, watch it fail, compare, learn.
+// The main window: owns the document, and connects the pages (design, results, compare, plan,
+// lessons) to it and to each other. Start reading the GUI here and in document/document.hpp.
 #pragma once
 
 #include <functional>
@@ -30,89 +31,88 @@
 #include "gui/plan/plan_page.hpp"
 #include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
-#include "gui/results/room_view.hpp"
+#include "gui/results/slide_view.hpp"
 #include "gui/results/structure_panel.hpp"
 #include "gui/start/start_page.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
 
 class MainWindow final : public QMainWindow {
   Q_OBJECT
  public:
-  /// `settings_folder`: where settings and recoveries are kept; empty: where they always are.
+  /// `settings_folder` holds the settings and recovery files; empty: the user's standard folders.
   explicit MainWindow(const QString& settings_folder = {});
   ~MainWindow() override;
 
-  /// False, and a message on the screen, if it cannot be read.
+  /// Opens a topology, lesson or `.cfg` file. On failure, shows the error and returns false.
   bool open(const QString& path);
-  /// A topology from the configuration of another program; what to look at in it is listed.
-  bool import_from(const QString& path);
-  bool open_library(const QString& name);
-  /// A copy of a file that stays as it is.
+  /// Converts another program's configuration to a topology, and lists any warnings in a dialog.
+  bool import_config(const QString& path);
+  bool open_library_topology(const QString& name);
+  /// Opens a file's contents as a new unsaved document, so that the file is never overwritten.
   bool open_copy(const QString& path);
   bool save();
   bool save_as(const QString& path);
-  void start_new();
-  /// Ways to begin, in place of the pages, until one of those is asked for.
-  void show_start();
-  /// True if something was taken back.
+  void new_document();
+  void show_start_page();
+  /// Offers to restore unsaved work left by a crash. Returns true if a document was restored.
   bool offer_recoveries();
 
-  void set_language(const QString& language);  ///< "en", "ko"
+  void set_language(const QString& language);  ///< "en" or "ko"
   void set_dark(bool dark);
-  bool dark() const { return dark_; }
-  void set_text_size(int percent);  ///< of the usual one
-  /// What is looked at, large, without what is drawn with.
-  void present(bool on);
-  bool presenting() const { return presenting_; }
+  bool is_dark() const { return is_dark_; }
+  void set_text_size(int percent);
+  /// Presentation mode enlarges the text and hides the editing tools; results go full screen.
+  void set_presentation_mode(bool enabled);
+  bool is_presenting() const { return is_presenting_; }
 
   enum class Page : unsigned char { design, results, compare, plan, lessons };
   void show_page(Page page);
-  enum class Tray : unsigned char { problems, outline, playback, structure };
-  void show_tray(Tray tray);
-  void close_tray();
-  enum class Side : unsigned char { brief, properties, text };
-  void show_side(Side side);
+  enum class BottomPanel : unsigned char { problems, outline, playback, structure };
+  void show_bottom_panel(BottomPanel panel);
+  void close_bottom_panel();
+  enum class SideTab : unsigned char { brief, properties, text };
+  void show_side_tab(SideTab tab);
 
-  void run();
+  void run_simulation();
   void begin_lesson(const QString& path);
-  void save_canvas(const QString& path);
-  /// The entries "what if" for a thing of the drawing.
-  void add_what_ifs(QMenu& menu, const QString& thing);
+  void export_diagram(const QString& path);
+  /// Adds the "what if" actions for the diagram element named `element` to `menu`.
+  void add_what_if_actions(QMenu& menu, const QString& element);
 
   Document& document() { return document_; }
   CanvasScene& scene() { return *scene_; }
   CanvasView& canvas() { return *view_; }
   YamlEditor& editor() { return *editor_; }
-  PropertySheet& sheet() { return *sheet_; }
-  ResultsPage& results() { return *results_; }
-  ComparePage& compare_page() { return *compare_; }
-  PlanPage& plan_page() { return *plan_; }
-  PlaybackPanel& playback() { return *playback_; }
-  StructurePanel& structure() { return *structure_; }
-  LessonsPage& lessons_page() { return *lessons_; }
+  PropertySheet& property_sheet() { return *property_sheet_; }
+  ResultsPage& results_page() { return *results_page_; }
+  ComparePage& compare_page() { return *compare_page_; }
+  PlanPage& plan_page() { return *plan_page_; }
+  PlaybackPanel& playback_panel() { return *playback_panel_; }
+  StructurePanel& structure_panel() { return *structure_panel_; }
+  LessonsPage& lessons_page() { return *lessons_page_; }
   LastPage& last_page() { return *last_page_; }
-  LessonPanel& lesson() { return *lesson_; }
-  StartPage& start_page() { return *start_; }
-  NextStepBar& next_step_bar() { return *next_step_; }
-  RoomView& room() { return *room_; }
-  QTableWidget& problems() { return *problems_; }
-  /// Something is being worked out in the background.
+  LessonPanel& lesson_panel() { return *lesson_panel_; }
+  StartPage& start_page() { return *start_page_; }
+  NextStepBar& next_step_bar() { return *next_step_bar_; }
+  SlideView& slide_view() { return *slide_view_; }
+  QTableWidget& problems_table() { return *problems_table_; }
+  /// Returns true while any page or panel has a background task running.
   bool is_busy() const;
-  QTableWidget& outline() { return *outline_; }
+  QTableWidget& outline_table() { return *outline_table_; }
   QListWidget& palette_list() { return *palette_; }
   QAction* action(const QString& name) const { return actions_.at(name); }
   const std::map<QString, QAction*>& actions() const { return actions_; }
 
-  /// Asked before unsaved changes are lost. Tests answer in its place.
-  enum class Answer : unsigned char { save, discard, cancel };
-  std::function<Answer()> ask_about_changes;
-  /// Asked when both the design and its file have changed. Tests answer in its place.
-  enum class Conflict : unsigned char { reload, save_as, overwrite, cancel };
-  std::function<Conflict()> ask_about_conflict;
-  /// Asked for a name. Tests answer in its place.
-  std::function<QString(const QString& title, const QString& before)> ask_name;
+  /// The user's reply when unsaved changes would be lost. Tests replace `ask_about_changes`.
+  enum class SaveChoice : unsigned char { save, discard, cancel };
+  std::function<SaveChoice()> ask_about_changes;
+  /// The user's reply when both the document and its file changed. Tests replace the callback.
+  enum class ConflictChoice : unsigned char { reload, save_as, overwrite, cancel };
+  std::function<ConflictChoice()> ask_about_conflict;
+  /// Prompts for a name; returns an empty string if cancelled. Tests replace this callback.
+  std::function<QString(const QString& title, const QString& initial_name)> ask_name;
 
  protected:
   void closeEvent(QCloseEvent* event) override;
@@ -122,104 +122,104 @@ class MainWindow final : public QMainWindow {
   void dropEvent(QDropEvent* event) override;
 
  private:
-  QAction* add_action(const QString& name, const QString& icon_name, const QKeySequence& keys,
-                      const std::function<QString()>& text, const std::function<void()>& act);
+  QAction* add_action(const QString& name, const QString& icon_name, const QKeySequence& shortcut,
+                      const std::function<QString()>& text, const std::function<void()>& handler);
   void make_actions();
   void make_menus();
   void make_pages();
   QWidget* make_design_page();
-  QWidget* make_corner();
+  QWidget* make_corner_toolbar();
   void make_status_bar();
   void connect_pages();
-  void speak(const QString& language);
+  void apply_language(const QString& language);
   void fit_to_screen();
-  void size_panels();
-  void commit();
-  void show_status();
-  void show_problem(std::size_t problem);
+  void resize_panels();
+  void commit_pending_edits();
+  void update_status_bar();
+  void go_to_problem(std::size_t problem_index);
   void connect_lessons();
   void make_lesson_actions();
-  void save_of_lesson(const QString& title, const QString& ending, const QString& filter,
-                      const std::function<void(const Lesson&, const QString& path)>& write);
-  bool may_lose_homework();
-  bool teach(const QString& path);
-  void tell_of_lesson(const QString& path, const QString& problems);
-  bool changes_figures() const;
-  void show_problems();
-  void show_outline();
-  void show_title();
-  void show_recent();
-  void note_recent(const QString& path);
+  void export_lesson_file(const QString& title, const QString& suffix, const QString& filter,
+                          const std::function<void(const Lesson&, const QString& path)>& write);
+  bool confirm_discard_exercises();
+  bool load_lesson(const QString& path);
+  void show_lesson_errors(const QString& path, const QString& errors);
+  bool exercise_has_editable_keys() const;
+  void update_problems_table();
+  void update_outline();
+  void update_title();
+  void update_recent_files();
+  void add_recent_file(const QString& path);
   void refresh_theme();
-  bool may_lose_changes();
-  void check_file();
+  bool confirm_discard_changes();
+  void check_for_external_change();
   bool resolve_conflict();
-  Conflict show_conflict_dialog();
+  ConflictChoice show_conflict_dialog();
   void reload();
-  void show_copy(const QString& yaml, const QString& name);
-  void rename(const QString& name);
-  void rename_to(const QString& name, const QString& by);
-  void thing_selected(const QStringList& names);
-  void context_menu(const QString& name, QPoint global);
-  void about();
-  void say(const QString& text);
+  void load_unsaved_copy(const QString& yaml, const QString& name);
+  void prompt_rename(const QString& name);
+  void apply_rename(const QString& name, const QString& new_name);
+  void on_selection_changed(const QStringList& names);
+  void show_context_menu(const QString& name, QPoint global_pos);
+  void show_about_dialog();
+  void show_status_message(const QString& text);
   void print();
 
   QSettings settings_;
   Document document_;
-  Problems found_{document_};
+  Problems problems_{document_};
   FileWatcher file_watcher_{document_};
-  QByteArray asked_about_;  ///< fingerprint of the file when the user was last asked about it
+  QByteArray prompted_fingerprint_;  ///< file hash when the conflict dialog was last shown
   std::unique_ptr<Recovery> recovery_;
-  Texts texts_;
+  Retranslator retranslator_;
   QTranslator translator_;
   QTranslator library_translator_;
   QTranslator qt_translator_;
   QString language_ = "en";
-  bool dark_ = false;
-  bool selecting_ = false;
-  bool outline_is_old_ = false;
+  bool is_dark_ = false;
+  bool is_syncing_selection_ = false;
+  bool outline_is_stale_ = false;
 
   CanvasScene* scene_ = nullptr;
   CanvasView* view_ = nullptr;
   YamlEditor* editor_ = nullptr;
-  PropertySheet* sheet_ = nullptr;
-  ResultsPage* results_ = nullptr;
-  ComparePage* compare_ = nullptr;
-  PlanPage* plan_ = nullptr;
-  PlaybackPanel* playback_ = nullptr;
-  StructurePanel* structure_ = nullptr;
-  LessonsPage* lessons_ = nullptr;
-  LessonPanel* lesson_ = nullptr;
+  PropertySheet* property_sheet_ = nullptr;
+  ResultsPage* results_page_ = nullptr;
+  ComparePage* compare_page_ = nullptr;
+  PlanPage* plan_page_ = nullptr;
+  PlaybackPanel* playback_panel_ = nullptr;
+  StructurePanel* structure_panel_ = nullptr;
+  LessonsPage* lessons_page_ = nullptr;
+  LessonPanel* lesson_panel_ = nullptr;
   LastPage* last_page_ = nullptr;
-  Task notes_;
-  LessonFlow* flow_ = nullptr;
+  BackgroundTask teacher_notes_task_;
+  LessonFlow* lesson_flow_ = nullptr;
   Palette* palette_ = nullptr;
-  NextStepBar* next_step_ = nullptr;
-  BriefForm* brief_ = nullptr;
-  RoomView* room_ = nullptr;
-  QTableWidget* problems_ = nullptr;
-  QTableWidget* outline_ = nullptr;
-  QTabWidget* pages_ = nullptr;
-  QStackedWidget* tray_ = nullptr;
-  std::vector<QPushButton*> tray_buttons_;
-  QTabWidget* side_ = nullptr;
-  QSplitter* across_ = nullptr;
-  QSplitter* down_ = nullptr;
-  QSplitter* outer_ = nullptr;
-  StartPage* start_ = nullptr;
-  QStackedWidget* front_ = nullptr;
-  QPushButton* run_ = nullptr;
-  QLabel* zoom_ = nullptr;
-  QMenu* recent_ = nullptr;
-  QLabel* said_ = nullptr;
+  NextStepBar* next_step_bar_ = nullptr;
+  BriefForm* brief_form_ = nullptr;
+  SlideView* slide_view_ = nullptr;
+  QTableWidget* problems_table_ = nullptr;
+  QTableWidget* outline_table_ = nullptr;
+  QTabWidget* page_tabs_ = nullptr;
+  QStackedWidget* bottom_panels_ = nullptr;
+  std::vector<QPushButton*> bottom_panel_buttons_;
+  QTabWidget* side_tabs_ = nullptr;
+  QSplitter* design_splitter_ = nullptr;
+  QSplitter* canvas_splitter_ = nullptr;
+  QSplitter* main_splitter_ = nullptr;
+  StartPage* start_page_ = nullptr;
+  QStackedWidget* central_stack_ = nullptr;
+  QPushButton* run_button_ = nullptr;
+  QLabel* zoom_label_ = nullptr;
+  QMenu* recent_menu_ = nullptr;
+  QLabel* status_label_ = nullptr;
   std::map<QString, QAction*> actions_;
-  std::vector<std::pair<QAction*, QString>> icons_;
-  QString before_lesson_;  ///< the file that was open
-  bool presenting_ = false;
+  std::vector<std::pair<QAction*, QString>> action_icons_;
+  QString path_before_lesson_;  ///< the file to reopen when the lesson ends
+  bool is_presenting_ = false;
   bool is_narrow_ = false;
-  Qt::WindowStates before_room_;
-  int text_size_ = 100;
+  Qt::WindowStates state_before_fullscreen_;
+  int text_size_percent_ = 100;
 };
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// Files in the main window: opened, saved, recovered, printed; and that nothing is lost on the way.
+// File handling of the main window: open, import, save, reload, crash recovery and printing.
 #include <algorithm>
 
 #include <QApplication>
@@ -15,7 +15,7 @@
 #include <QPushButton>
 
 #include "gui/main_window.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/work/export.hpp"
 #include "topologies/importing/import.hpp"
 #include "topologies/loading/load.hpp"
@@ -23,232 +23,235 @@
 namespace nines::gui {
 namespace {
 
-constexpr int kMostRecent = 8;
+constexpr int kMaxRecentFiles = 8;
 
 }  // namespace
 
-bool MainWindow::may_lose_changes() {
-  commit();
-  if (!document_.is_changed()) return true;
+bool MainWindow::confirm_discard_changes() {
+  commit_pending_edits();
+  if (!document_.is_modified()) return true;
   switch (ask_about_changes()) {
-    case Answer::save:
+    case SaveChoice::save:
       return save();
-    case Answer::discard:
+    case SaveChoice::discard:
       return true;
-    case Answer::cancel:
+    case SaveChoice::cancel:
       break;
   }
   return false;
 }
 
-void MainWindow::start_new() {
-  playback_->end();
-  structure_->clear();
-  document_.start_new();
+void MainWindow::new_document() {
+  playback_panel_->end_playback();
+  structure_panel_->clear();
+  document_.new_document();
   show_page(Page::design);
 }
 
 bool MainWindow::open(const QString& path) {
-  if (is_lesson(utf8(path))) return teach(path);
-  if (path.endsWith(".cfg")) return import_from(path);
-  playback_->end();
-  structure_->clear();
+  if (is_lesson_file(to_utf8(path))) return load_lesson(path);
+  if (path.endsWith(".cfg")) return import_config(path);
+  playback_panel_->end_playback();
+  structure_panel_->clear();
   try {
     document_.open(path);
   } catch (const std::exception& error) {
-    say(told(error.what()));
+    show_status_message(translate_message(error.what()));
     return false;
   }
-  note_recent(document_.path());
+  add_recent_file(document_.path());
   view_->fit();
   show_page(Page::design);
-  if (found_.all().size() > 1) show_tray(Tray::problems);
+  if (problems_.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
   return true;
 }
 
-bool MainWindow::import_from(const QString& path) {
-  std::optional<Imported> imported;
+bool MainWindow::import_config(const QString& path) {
+  std::optional<ImportResult> imported;
   try {
     imported = import_file(path.toStdString());
   } catch (const std::exception& error) {
-    say(told(error.what()));
+    show_status_message(translate_message(error.what()));
     return false;
   }
   if (!imported->diagnostics.empty()) {
-    QStringList remarks;
+    QStringList messages;
     for (const Diagnostic& diagnostic : imported->diagnostics) {
-      const std::size_t line = imported->source.position(diagnostic.place.begin).line;
-      remarks += tr("Line %1: %2.").arg(line).arg(told(diagnostic.message));
+      const std::size_t line = imported->source.position(diagnostic.span.begin).line;
+      messages += tr("Line %1: %2.").arg(line).arg(translate_message(diagnostic.message));
     }
-    const bool good = !imported->topology.empty();
+    const bool succeeded = !imported->topology_yaml.empty();
     auto* box =
-        new QMessageBox(good ? QMessageBox::Information : QMessageBox::Warning, tr("Import"),
-                        good ? tr("%1 is drawn. Look at this:").arg(QFileInfo(path).fileName())
-                             : tr("%1 cannot be imported.").arg(QFileInfo(path).fileName()),
+        new QMessageBox(succeeded ? QMessageBox::Information : QMessageBox::Warning, tr("Import"),
+                        succeeded ? tr("%1 is drawn. Look at this:").arg(QFileInfo(path).fileName())
+                                  : tr("%1 cannot be imported.").arg(QFileInfo(path).fileName()),
                         QMessageBox::Ok, this);
     box->setObjectName("import-remarks");
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(remarks.join("\n"));
+    box->setInformativeText(messages.join("\n"));
     box->open();
-    if (!good) return false;
+    if (!succeeded) return false;
   }
-  playback_->end();
-  structure_->clear();
-  document_.take(text(imported->topology), {}, QFileInfo(path).completeBaseName() + ".yaml");
-  next_step_->tell_of_import();
+  playback_panel_->end_playback();
+  structure_panel_->clear();
+  document_.open_unsaved(to_qstring(imported->topology_yaml), {},
+                         QFileInfo(path).completeBaseName() + ".yaml");
+  next_step_bar_->show_import_notice();
   view_->fit();
   show_page(Page::design);
   return true;
 }
 
-bool MainWindow::open_library(const QString& name) {
-  return open_copy(text(library_path(name.toStdString())));
+bool MainWindow::open_library_topology(const QString& name) {
+  return open_copy(to_qstring(library_path(name.toStdString())));
 }
 
 bool MainWindow::open_copy(const QString& path) {
-  if (!may_lose_changes()) return false;
+  if (!confirm_discard_changes()) return false;
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) {
-    say(path + ": " + file.errorString());
+    show_status_message(path + ": " + file.errorString());
     return false;
   }
-  show_copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
+  load_unsaved_copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
   return true;
 }
 
-void MainWindow::show_copy(const QString& yaml, const QString& name) {
-  playback_->end();
-  structure_->clear();
-  document_.copy(yaml, name);
+void MainWindow::load_unsaved_copy(const QString& yaml, const QString& name) {
+  playback_panel_->end_playback();
+  structure_panel_->clear();
+  document_.open_copy(yaml, name);
   view_->fit();
   show_page(Page::design);
 }
 
 bool MainWindow::save() {
-  commit();
+  commit_pending_edits();
   if (document_.path().isEmpty()) {
     actions_["save-as"]->trigger();
-    return !document_.is_changed();
+    return !document_.is_modified();
   }
-  return document_.is_changed_outside() ? resolve_conflict() : save_as(document_.path());
+  return document_.is_modified_on_disk() ? resolve_conflict() : save_as(document_.path());
 }
 
-/// Reloads a file that another program has changed, or asks if the design has changes of its own.
-void MainWindow::check_file() {
-  // The window is activated, and checks again, when a dialog closes.
-  if (QApplication::activeModalWidget() != nullptr || !document_.is_changed_outside()) return;
-  commit();
-  if (!document_.is_changed()) return reload();
-  if (isActiveWindow() && asked_about_ != document_.fingerprint()) resolve_conflict();
+/// Reloads the file if another program changed it. With unsaved edits, asks the user instead.
+void MainWindow::check_for_external_change() {
+  // Skip while a dialog is open: closing it activates the window, which checks again.
+  if (QApplication::activeModalWidget() != nullptr || !document_.is_modified_on_disk()) return;
+  commit_pending_edits();
+  if (!document_.is_modified()) return reload();
+  if (isActiveWindow() && prompted_fingerprint_ != document_.disk_fingerprint()) resolve_conflict();
 }
 
-/// Returns whether the design was saved.
+/// Asks the user whether to reload, overwrite or save elsewhere. Returns true if it saved.
 bool MainWindow::resolve_conflict() {
-  asked_about_ = document_.fingerprint();
+  prompted_fingerprint_ = document_.disk_fingerprint();
   switch (ask_about_conflict()) {
-    case Conflict::reload:
+    case ConflictChoice::reload:
       reload();
       return false;
-    case Conflict::save_as:
+    case ConflictChoice::save_as:
       actions_["save-as"]->trigger();
-      return !document_.is_changed();
-    case Conflict::overwrite:
+      return !document_.is_modified();
+    case ConflictChoice::overwrite:
       return save_as(document_.path());
-    case Conflict::cancel:
+    case ConflictChoice::cancel:
       break;
   }
   return false;
 }
 
-MainWindow::Conflict MainWindow::show_conflict_dialog() {
+MainWindow::ConflictChoice MainWindow::show_conflict_dialog() {
   QMessageBox box(
       QMessageBox::Warning, tr("Changed by another program"),
       tr("%1 has been changed by another program, and differs from the design in this window.")
           .arg(document_.name()),
       QMessageBox::Cancel, this);
   box.setTextFormat(Qt::PlainText);
-  const std::map<QAbstractButton*, Conflict> choices{
-      {box.addButton(tr("Reload"), QMessageBox::AcceptRole), Conflict::reload},
-      {box.addButton(tr("Save as…"), QMessageBox::AcceptRole), Conflict::save_as},
-      {box.addButton(tr("Overwrite"), QMessageBox::DestructiveRole), Conflict::overwrite}};
+  const std::map<QAbstractButton*, ConflictChoice> choices{
+      {box.addButton(tr("Reload"), QMessageBox::AcceptRole), ConflictChoice::reload},
+      {box.addButton(tr("Save as…"), QMessageBox::AcceptRole), ConflictChoice::save_as},
+      {box.addButton(tr("Overwrite"), QMessageBox::DestructiveRole), ConflictChoice::overwrite}};
   box.setDefaultButton(QMessageBox::Cancel);
   box.exec();
   const auto chosen = choices.find(box.clickedButton());
-  return chosen == choices.end() ? Conflict::cancel : chosen->second;
+  return chosen == choices.end() ? ConflictChoice::cancel : chosen->second;
 }
 
 void MainWindow::reload() {
   try {
     document_.reload();
-    say(tr("%1 was reloaded, because another program changed it.").arg(document_.name()));
+    show_status_message(
+        tr("%1 was reloaded, because another program changed it.").arg(document_.name()));
   } catch (const std::exception& error) {
-    say(told(error.what()));
+    show_status_message(translate_message(error.what()));
   }
 }
 
 bool MainWindow::save_as(const QString& path) {
-  commit();
+  commit_pending_edits();
   try {
     document_.save(path);
   } catch (const std::exception& error) {
-    QMessageBox::warning(this, tr("Save"), text(error.what()));
+    QMessageBox::warning(this, tr("Save"), to_qstring(error.what()));
     return false;
   }
-  note_recent(document_.path());
-  say(tr("Saved."));
+  add_recent_file(document_.path());
+  show_status_message(tr("Saved."));
   return true;
 }
 
-void MainWindow::note_recent(const QString& path) {
+void MainWindow::add_recent_file(const QString& path) {
   QStringList recent = settings_.value("recent").toStringList();
   recent.removeAll(path);
   recent.prepend(path);
-  while (recent.size() > kMostRecent) recent.removeLast();
+  while (recent.size() > kMaxRecentFiles) recent.removeLast();
   settings_.setValue("recent", recent);
-  show_recent();
+  update_recent_files();
 }
 
-void MainWindow::show_recent() {
-  if (recent_ == nullptr) return;
-  recent_->clear();
+void MainWindow::update_recent_files() {
+  if (recent_menu_ == nullptr) return;
+  recent_menu_->clear();
   const QStringList paths = settings_.value("recent").toStringList();
-  start_->show_recent(paths);
+  start_page_->set_recent_files(paths);
   for (const QString& path : paths) {
-    recent_->addAction(QDir::toNativeSeparators(path), this, [this, path] {
-      if (may_lose_changes()) open(path);
+    recent_menu_->addAction(QDir::toNativeSeparators(path), this, [this, path] {
+      if (confirm_discard_changes()) open(path);
     });
   }
-  recent_->setEnabled(!recent_->isEmpty());
+  recent_menu_->setEnabled(!recent_menu_->isEmpty());
 }
 
 bool MainWindow::offer_recoveries() {
-  for (const Recovery::Left& left : recovery_->left()) {
-    const QString name = left.path.isEmpty() ? tr("a topology that was never saved") : left.path;
-    const auto answer =
-        QMessageBox::question(this, tr("Recovery"),
-                              tr("The program ended without saving %1, of %2. Take it back?")
-                                  .arg(name, QLocale().toString(left.when, QLocale::ShortFormat)),
-                              QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore);
+  for (const Recovery::Snapshot& snapshot : recovery_->orphaned_snapshots()) {
+    const QString name = snapshot.document_path.isEmpty() ? tr("a topology that was never saved")
+                                                          : snapshot.document_path;
+    const auto answer = QMessageBox::question(
+        this, tr("Recovery"),
+        tr("The program ended without saving %1, of %2. Take it back?")
+            .arg(name, QLocale().toString(snapshot.saved_at, QLocale::ShortFormat)),
+        QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore);
     if (answer == QMessageBox::Ignore) continue;
     if (answer == QMessageBox::Yes) {
-      document_.take(left.text, left.path, {}, left.based_on);
-      recovery_->keep_now();
-      Recovery::forget(left);
-      if (document_.is_changed_outside()) resolve_conflict();
+      document_.open_unsaved(snapshot.text, snapshot.document_path, {}, snapshot.base_fingerprint);
+      recovery_->save_snapshot();
+      Recovery::discard(snapshot);
+      if (document_.is_modified_on_disk()) resolve_conflict();
       return true;
     }
-    Recovery::forget(left);
+    Recovery::discard(snapshot);
   }
   return false;
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!may_lose_homework() || !may_lose_changes()) {
+  if (!confirm_discard_exercises() || !confirm_discard_changes()) {
     event->ignore();
     return;
   }
-  results_->job().stop();
-  playback_->pause();
+  results_page_->job().stop();
+  playback_panel_->pause();
   settings_.setValue("geometry", saveGeometry());
   event->accept();
 }
@@ -259,34 +262,36 @@ void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
 
 void MainWindow::dropEvent(QDropEvent* event) {
   for (const QUrl& url : event->mimeData()->urls()) {
-    if (!url.isLocalFile() || !may_lose_changes()) continue;
+    if (!url.isLocalFile() || !confirm_discard_changes()) continue;
     open(url.toLocalFile());
     return;
   }
 }
 
-void MainWindow::save_canvas(const QString& path) {
+void MainWindow::export_diagram(const QString& path) {
   try {
-    const bool of_result = pages_->currentWidget() == results_ && results_->drawing().isVisible();
-    save_diagram(of_result ? results_->drawing().diagram() : *scene_, path, document_.name());
-    say(tr("Saved."));
+    const bool shows_result =
+        page_tabs_->currentWidget() == results_page_ && results_page_->drawing().isVisible();
+    save_diagram(shows_result ? results_page_->drawing().diagram() : *scene_, path,
+                 document_.name());
+    show_status_message(tr("Saved."));
   } catch (const std::exception& error) {
-    QMessageBox::warning(this, tr("Save the drawing"), text(error.what()));
+    QMessageBox::warning(this, tr("Save the drawing"), to_qstring(error.what()));
   }
 }
 
-/// The result where that is looked at; else the drawing.
+/// Prints the results if the results page is showing, and the diagram otherwise.
 void MainWindow::print() {
   QPrinter printer(QPrinter::HighResolution);
   printer.setPageOrientation(QPageLayout::Landscape);
   QPrintDialog dialog(&printer, this);
   if (dialog.exec() != QDialog::Accepted) return;
-  if (pages_->currentWidget() == results_) return room_->print(printer);
-  Diagram light;
-  light.draw(document_.drawn());
+  if (page_tabs_->currentWidget() == results_page_) return slide_view_->print(printer);
+  Diagram light_diagram;
+  light_diagram.set_content(document_.diagram_content());
   QPainter painter(&printer);
-  light.paint_into(painter, QRectF(0, 0, printer.width(), printer.height()),
-                   printer.resolution() / 72.0);
+  light_diagram.paint_into(painter, QRectF(0, 0, printer.width(), printer.height()),
+                           printer.resolution() / 72.0);
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// Lessons in the main window: where they show what, and the view for a class.
+// Lesson support in the main window, and the presentation mode that lessons use.
 #include <array>
 
 #include <QDialogButtonBox>
@@ -12,74 +12,78 @@
 #include <QToolTip>
 
 #include "gui/main_window.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "studies/report/output.hpp"
 
 namespace nines::gui {
 namespace {
 
 constexpr std::array kLessonActions{"pack-lesson", "handout", "notes"};
-constexpr double kForAClass = 1.5;  ///< text, at least, beside its usual size
+constexpr double kMinPresentationTextScale = 1.5;
 
 }  // namespace
 
 void MainWindow::connect_lessons() {
-  connect(lessons_, &LessonsPage::begin_lesson, this, &MainWindow::begin_lesson);
-  connect(lessons_, &LessonsPage::file_asked, this, [this] { actions_.at("open")->trigger(); });
-  flow_ =
-      new LessonFlow({*lesson_, *results_, *compare_, *structure_, *playback_, document_, *scene_,
-                      [this](const QString& yaml, const QString& name) { show_copy(yaml, name); }},
-                     this);
-  connect(flow_, &LessonFlow::say, this, &MainWindow::say);
-  connect(lesson_, &LessonPanel::step_begins, this, &MainWindow::size_panels);
-  connect(&lesson_->exercise(), &ExerciseBox::tool_asked, this, [this](const QString& action) {
-    if (action != "undo" && scene_->selected_names().isEmpty())
-      return QToolTip::showText(QCursor::pos(), tr("Click a part of the drawing first."), lesson_);
-    actions_.at(action)->trigger();
-  });
-  connect(lesson_, &LessonPanel::finished, this, [this] {
-    playback_->end();
-    last_page_->show_progress(&lesson_->progress());
-    front_->setCurrentWidget(last_page_);
+  connect(lessons_page_, &LessonsPage::lesson_requested, this, &MainWindow::begin_lesson);
+  connect(lessons_page_, &LessonsPage::open_file_requested, this,
+          [this] { actions_.at("open")->trigger(); });
+  lesson_flow_ = new LessonFlow(
+      {*lesson_panel_, *results_page_, *compare_page_, *structure_panel_, *playback_panel_,
+       document_, *scene_,
+       [this](const QString& yaml, const QString& name) { load_unsaved_copy(yaml, name); }},
+      this);
+  connect(lesson_flow_, &LessonFlow::status_message, this, &MainWindow::show_status_message);
+  connect(lesson_panel_, &LessonPanel::step_started, this, &MainWindow::resize_panels);
+  connect(&lesson_panel_->exercise_box(), &ExerciseBox::action_requested, this,
+          [this](const QString& action_name) {
+            if (action_name != "undo" && scene_->selected_names().isEmpty())
+              return QToolTip::showText(QCursor::pos(), tr("Click a part of the drawing first."),
+                                        lesson_panel_);
+            actions_.at(action_name)->trigger();
+          });
+  connect(lesson_panel_, &LessonPanel::finished, this, [this] {
+    playback_panel_->end_playback();
+    last_page_->show_progress(&lesson_panel_->progress());
+    central_stack_->setCurrentWidget(last_page_);
     last_page_->setFocus();
-    show_status();
+    update_status_bar();
   });
-  connect(last_page_, &LastPage::back_asked, this, [this] { show_page(Page::design); });
-  const auto end = [this] {
-    if (may_lose_homework()) lesson_->end();
+  connect(last_page_, &LastPage::back_requested, this, [this] { show_page(Page::design); });
+  const auto end_lesson = [this] {
+    if (confirm_discard_exercises()) lesson_panel_->end_lesson();
   };
-  connect(last_page_, &LastPage::end_asked, this, end);
-  connect(lesson_, &LessonPanel::end_asked, this, end);
-  connect(&notes_, &Task::failed, this,
-          [this](const QString& why) { QMessageBox::warning(this, tr("Lesson"), why); });
-  connect(flow_, &LessonFlow::shows, this, [this](Deed deed) {
-    if (deed == Deed::fail) return show_tray(Tray::playback);
-    results_->show_view(ResultsPage::View::summary);
-    show_page(deed == Deed::run       ? Page::results
-              : deed == Deed::compare ? Page::compare
-                                      : Page::design);
+  connect(last_page_, &LastPage::end_requested, this, end_lesson);
+  connect(lesson_panel_, &LessonPanel::end_requested, this, end_lesson);
+  connect(&teacher_notes_task_, &BackgroundTask::failed, this,
+          [this](const QString& message) { QMessageBox::warning(this, tr("Lesson"), message); });
+  connect(lesson_flow_, &LessonFlow::action_page_requested, this, [this](StepAction step_action) {
+    if (step_action == StepAction::inject_failures) return show_bottom_panel(BottomPanel::playback);
+    results_page_->show_view(ResultsPage::View::summary);
+    show_page(step_action == StepAction::simulate  ? Page::results
+              : step_action == StepAction::compare ? Page::compare
+                                                   : Page::design);
   });
-  connect(lesson_, &LessonPanel::ended, this, [this] {
+  connect(lesson_panel_, &LessonPanel::ended, this, [this] {
     last_page_->show_progress(nullptr);
     for (const char* name : kLessonActions) actions_.at(name)->setEnabled(false);
-    present(false);
-    playback_->end();
-    structure_->clear();
-    compare_->take_back();
-    // What a class has drawn goes with the lesson.
+    set_presentation_mode(false);
+    playback_panel_->end_playback();
+    structure_panel_->clear();
+    compare_page_->restore_designs();
+    // Discard the class's edits to the lesson's topology without asking to save them.
     if (document_.path().isEmpty()) document_.undo_stack().setClean();
-    if (!before_lesson_.isEmpty()) open(before_lesson_);
+    if (!path_before_lesson_.isEmpty()) open(path_before_lesson_);
     show_page(Page::lessons);
   });
 }
 
 void MainWindow::begin_lesson(const QString& path) {
-  if (lesson_->active() && text(lesson_->lesson().path) == path) return;
-  if (may_lose_changes()) teach(path);
+  if (lesson_panel_->is_active() && to_qstring(lesson_panel_->lesson().path) == path) return;
+  if (confirm_discard_changes()) load_lesson(path);
 }
 
-bool MainWindow::may_lose_homework() {
-  if (!lesson_->active() || lesson_->progress().is_kept) return true;
+bool MainWindow::confirm_discard_exercises() {
+  if (!lesson_panel_->is_active() || lesson_panel_->progress().is_saved) return true;
   return QMessageBox::question(this, tr("Lesson"),
                                tr("Your exercises are neither saved nor handed in; the last page "
                                   "does that. End the lesson all the same?"),
@@ -87,80 +91,83 @@ bool MainWindow::may_lose_homework() {
                                QMessageBox::No) == QMessageBox::Yes;
 }
 
-bool MainWindow::teach(const QString& path) {
+bool MainWindow::load_lesson(const QString& path) {
   Lesson lesson;
   try {
-    lesson = read_lesson(utf8(path));
+    lesson = read_lesson(to_utf8(path));
   } catch (const std::exception& error) {
-    tell_of_lesson(path, text(error.what()));
+    show_lesson_errors(path, to_qstring(error.what()));
     return false;
   }
-  if (!may_lose_homework()) return false;
-  if (!lesson_->active()) {
-    before_lesson_ = document_.path();
-    compare_->put_aside();
+  if (!confirm_discard_exercises()) return false;
+  if (!lesson_panel_->is_active()) {
+    path_before_lesson_ = document_.path();
+    compare_page_->stash_designs();
   }
-  lessons_->keep(lesson);
+  lessons_page_->remember_lesson(lesson);
   last_page_->show_progress(nullptr);
   for (const char* name : kLessonActions) actions_.at(name)->setEnabled(true);
   show_page(Page::design);
-  present(true);
-  lesson_->begin(std::move(lesson));
+  set_presentation_mode(true);
+  lesson_panel_->begin_lesson(std::move(lesson));
   return true;
 }
 
-/// However many problems there are, the dialog is smaller than the window.
-void MainWindow::tell_of_lesson(const QString& path, const QString& problems) {
-  QDialog box(this);
-  box.setWindowTitle(tr("Lesson"));
-  auto* head = new Caption(TypeSize::text, Weight::bold);
-  head->setText(tr("%1 cannot be taught yet.").arg(QFileInfo(path).fileName()));
-  head->setWordWrap(true);
-  auto* list = new QPlainTextEdit(QString(problems).remove(QFileInfo(path).path() + "/"));
-  list->setObjectName("lesson-problems");
-  list->setReadOnly(true);
-  list->setFont(editor_->font());
+/// Shows the errors in a scrolling dialog, so that a long list cannot outgrow the window.
+void MainWindow::show_lesson_errors(const QString& path, const QString& errors) {
+  QDialog dialog(this);
+  dialog.setWindowTitle(tr("Lesson"));
+  auto* heading = new ThemedLabel(FontSize::body, FontWeight::bold);
+  heading->setText(tr("%1 cannot be taught yet.").arg(QFileInfo(path).fileName()));
+  heading->setWordWrap(true);
+  auto* error_list = new QPlainTextEdit(QString(errors).remove(QFileInfo(path).path() + "/"));
+  error_list->setObjectName("lesson-problems");
+  error_list->setReadOnly(true);
+  error_list->setFont(editor_->font());
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Retry | QDialogButtonBox::Close);
-  connect(buttons, &QDialogButtonBox::accepted, &box, &QDialog::accept);
-  connect(buttons, &QDialogButtonBox::rejected, &box, &QDialog::reject);
-  auto* layout = new QVBoxLayout(&box);
-  for (QWidget* widget : std::initializer_list<QWidget*>{head, list, buttons})
+  connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+  connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+  auto* layout = new QVBoxLayout(&dialog);
+  for (QWidget* widget : std::initializer_list<QWidget*>{heading, error_list, buttons})
     layout->addWidget(widget);
-  box.resize(0.75 * size());
-  if (box.exec() == QDialog::Accepted) QTimer::singleShot(0, this, [this, path] { teach(path); });
+  dialog.resize(0.75 * size());
+  if (dialog.exec() == QDialog::Accepted)
+    QTimer::singleShot(0, this, [this, path] { load_lesson(path); });
 }
 
-/// An exercise lets the class give keys other values, in the form beside the canvas.
-bool MainWindow::changes_figures() const {
-  return lesson_ != nullptr && lesson_->active() && !lesson_->step().goals.may_change.empty();
+bool MainWindow::exercise_has_editable_keys() const {
+  return lesson_panel_ != nullptr && lesson_panel_->is_active() &&
+         !lesson_panel_->step().goals.editable_keys.empty();
 }
 
-void MainWindow::save_of_lesson(const QString& title, const QString& ending, const QString& filter,
-                                const std::function<void(const Lesson&, const QString&)>& write) {
-  const QString stem = QFileInfo(text(lesson_->lesson().path)).completeBaseName();
-  const QString path = QFileDialog::getSaveFileName(this, title, stem + ending, filter);
+void MainWindow::export_lesson_file(
+    const QString& title, const QString& suffix, const QString& filter,
+    const std::function<void(const Lesson&, const QString&)>& write) {
+  const QString stem = QFileInfo(to_qstring(lesson_panel_->lesson().path)).completeBaseName();
+  const QString path = QFileDialog::getSaveFileName(this, title, stem + suffix, filter);
   try {
-    if (!path.isEmpty()) write(lesson_->lesson(), path);
+    if (!path.isEmpty()) write(lesson_panel_->lesson(), path);
   } catch (const std::exception& error) {
-    QMessageBox::warning(this, title, told(error.what()));
+    QMessageBox::warning(this, title, translate_message(error.what()));
   }
 }
 
 void MainWindow::make_lesson_actions() {
-  const auto pack = [](const Lesson& lesson, const QString& path) {
-    cli::write_output(utf8(path), packed(lesson));
+  const auto write_packed = [](const Lesson& lesson, const QString& path) {
+    report::write_output(to_utf8(path), pack_lesson(lesson));
   };
-  const auto handout = [](const Lesson& lesson, const QString& path) {
-    save_sheet(lesson, cli::handout_of(lesson, cli::language_of(lesson)), path);
+  const auto write_handout = [](const Lesson& lesson, const QString& path) {
+    save_sheet(lesson, report::make_handout(lesson, report::detect_language(lesson)), path);
   };
-  const auto notes = [this](const Lesson& lesson, const QString& path) {
-    notes_.start([this, lesson, path](const std::atomic<bool>& stopped) {
-      return Task::Done(
-          [this, lesson, path, sheet = cli::notes_of(lesson, cli::language_of(lesson), stopped)] {
+  const auto write_notes = [this](const Lesson& lesson, const QString& path) {
+    teacher_notes_task_.start([this, lesson, path](const std::atomic<bool>& cancelled) {
+      return BackgroundTask::Completion(
+          [this, lesson, path,
+           sheet = report::make_teacher_notes(lesson, report::detect_language(lesson), cancelled)] {
             try {
               save_sheet(lesson, sheet, path);
             } catch (const std::exception& error) {
-              Q_EMIT notes_.failed(told(error.what()));
+              Q_EMIT teacher_notes_task_.failed(translate_message(error.what()));
             }
           });
     });
@@ -168,67 +175,70 @@ void MainWindow::make_lesson_actions() {
   add_action(
       "pack-lesson", "", QKeySequence("Ctrl+Alt+S"), [] { return tr("Save as &one file…"); },
       [=, this] {
-        save_of_lesson(tr("Save as one file"), "-packed.yaml", tr("Lessons (*.yaml)"), pack);
+        export_lesson_file(tr("Save as one file"), "-packed.yaml", tr("Lessons (*.yaml)"),
+                           write_packed);
       });
   add_action(
       "handout", "", QKeySequence("Ctrl+Alt+H"), [] { return tr("Save the &handout…"); },
       [=, this] {
-        save_of_lesson(tr("Save the handout"), "-handout.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
-                       handout);
+        export_lesson_file(tr("Save the handout"), "-handout.pdf",
+                           tr("PDF (*.pdf);;Web page (*.html)"), write_handout);
       });
   add_action(
       "notes", "", QKeySequence("Ctrl+Alt+N"),
       [] { return tr("Save the &notes for the teacher…"); },
       [=, this] {
-        save_of_lesson(tr("Save the notes"), "-notes.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
-                       notes);
+        export_lesson_file(tr("Save the notes"), "-notes.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
+                           write_notes);
       });
   for (const char* name : kLessonActions) actions_.at(name)->setEnabled(false);
 }
 
-/// For a class or a meeting: what is looked at, large, and nothing else.
-void MainWindow::present(bool on) {
-  actions_["present"]->setChecked(on);
-  // A result has pages of its own for that, on the whole screen.
-  const bool in_room = front_->currentWidget() == room_;
-  if (on ? !presenting_ && pages_->currentWidget() == results_ : in_room) {
-    if (on && !in_room) before_room_ = windowState();
-    front_->setCurrentWidget(on ? static_cast<QWidget*>(room_) : outer_);
-    menuBar()->setVisible(!on);
-    statusBar()->setVisible(!on);
-    setWindowState(on ? before_room_ | Qt::WindowFullScreen : before_room_);
-    room_->turn_to(0);
-    if (on) room_->setFocus();
+void MainWindow::set_presentation_mode(bool enabled) {
+  actions_["present"]->setChecked(enabled);
+  // The results page has its own full-screen view; other pages only hide their controls.
+  const bool is_fullscreen = central_stack_->currentWidget() == slide_view_;
+  if (enabled ? !is_presenting_ && page_tabs_->currentWidget() == results_page_ : is_fullscreen) {
+    if (enabled && !is_fullscreen) state_before_fullscreen_ = windowState();
+    central_stack_->setCurrentWidget(enabled ? static_cast<QWidget*>(slide_view_) : main_splitter_);
+    menuBar()->setVisible(!enabled);
+    statusBar()->setVisible(!enabled);
+    setWindowState(enabled ? state_before_fullscreen_ | Qt::WindowFullScreen
+                           : state_before_fullscreen_);
+    slide_view_->go_to_slide(0);
+    if (enabled) slide_view_->setFocus();
     return;
   }
-  presenting_ = on;
-  for (QWidget* widget : std::initializer_list<QWidget*>{palette_, pages_->cornerWidget(),
-                                                         pages_->tabBar(), statusBar()}) {
-    widget->setVisible(!on);
+  is_presenting_ = enabled;
+  for (QWidget* widget : std::initializer_list<QWidget*>{palette_, page_tabs_->cornerWidget(),
+                                                         page_tabs_->tabBar(), statusBar()}) {
+    widget->setVisible(!enabled);
   }
-  next_step_->set_resting(on || playback_->active());
-  playback_->show_controls(!on);
-  results_->show_controls(!on);
-  compare_->show_controls(!on);
+  next_step_bar_->set_suppressed(enabled || playback_panel_->is_active());
+  playback_panel_->set_advanced_controls_visible(!enabled);
+  results_page_->set_controls_visible(!enabled);
+  compare_page_->set_controls_visible(!enabled);
   scene_->clearSelection();
-  set_text_size(text_size_);
-  playback_->active() ? show_tray(Tray::playback) : close_tray();
+  set_text_size(text_size_percent_);
+  playback_panel_->is_active() ? show_bottom_panel(BottomPanel::playback) : close_bottom_panel();
   view_->fit();
 }
 
 void MainWindow::set_text_size(int percent) {
-  text_size_ = percent;
+  text_size_percent_ = percent;
   settings_.setValue("text-size", percent);
-  for (const auto& [name, made] : actions_) {
-    if (name.startsWith("text-size-")) made->setChecked(made->data().toInt() == percent);
+  for (const auto& [name, size_action] : actions_) {
+    if (name.startsWith("text-size-"))
+      size_action->setChecked(size_action->data().toInt() == percent);
   }
-  set_text_scale(std::max(percent / 100.0, presenting_ ? kForAClass : 1.0));
-  for (QPushButton* const button : tray_buttons_) button->setFont(scaled_font(TypeSize::note));
-  tell_of_new_look(*this);
-  size_panels();
+  set_text_scale(std::max(percent / 100.0, is_presenting_ ? kMinPresentationTextScale : 1.0));
+  for (QPushButton* const button : bottom_panel_buttons_)
+    button->setFont(scaled_font(FontSize::caption));
+  notify_appearance_changed(*this);
+  resize_panels();
   view_->refit();
   QFont font = editor_->font();
-  font.setPixelSize(scaled(12));
+  font.setPixelSize(scaled_px(12));
   editor_->setFont(font);
 }
 

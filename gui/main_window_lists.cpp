@@ -1,127 +1,132 @@
-// What the main window tells as tables: problems, and the outline of all there is.
+// Fills the main window's two tables: the problems, and the outline of all elements.
 #include <algorithm>
 
 #include "gui/main_window.hpp"
-#include "gui/results/figures_table.hpp"
-#include "gui/style/words.hpp"
+#include "gui/results/estimates_table.hpp"
+#include "gui/style/formatting.hpp"
 #include "topologies/document/document.hpp"
 
 #include <QHeaderView>
 
 namespace nines::gui {
 
-void MainWindow::show_problems() {
-  const std::vector<Diagnostic>& all = found_.all();
-  problems_->setRowCount(static_cast<int>(all.size()));
-  for (std::size_t i = 0; i < all.size(); ++i) {
+void MainWindow::update_problems_table() {
+  const std::vector<Diagnostic>& diagnostics = problems_.diagnostics();
+  problems_table_->setRowCount(static_cast<int>(diagnostics.size()));
+  for (std::size_t i = 0; i < diagnostics.size(); ++i) {
     const int row = static_cast<int>(i);
-    const auto at = document_.loaded().source.position(all[i].place.begin);
-    problems_->setItem(row, 0, make_cell(QString::number(at.line)));
-    problems_->setItem(
+    const auto position = document_.loaded().source.position(diagnostics[i].span.begin);
+    problems_table_->setItem(row, 0, make_cell(QString::number(position.line)));
+    problems_table_->setItem(
         row, 1,
-        make_cell(told(all[i].message) + (all[i].hint.empty() ? "" : "\n" + told(all[i].hint))));
-    constexpr std::size_t kMostButtons = 50;
-    if (found_.is_busy() || i >= kMostButtons) {
-      problems_->removeCellWidget(row, 2);
+        make_cell(
+            translate_message(diagnostics[i].message) +
+            (diagnostics[i].hint.empty() ? "" : "\n" + translate_message(diagnostics[i].hint))));
+    constexpr std::size_t kMaxFixButtons = 50;
+    if (problems_.is_busy() || i >= kMaxFixButtons) {
+      problems_table_->removeCellWidget(row, 2);
       continue;
     }
     QPushButton* const button = make_button(ButtonRole::link);
-    button->setText(found_.button_of(i).replace("&", "&&"));
-    connect(button, &QPushButton::clicked, this, [this, i] { found_.mend(i); });
-    problems_->setCellWidget(row, 2, button);
+    button->setText(problems_.fix_label(i).replace("&", "&&"));
+    connect(button, &QPushButton::clicked, this, [this, i] { problems_.apply_fix(i); });
+    problems_table_->setCellWidget(row, 2, button);
   }
-  problems_->resizeColumnToContents(0);
-  problems_->resizeColumnToContents(2);
-  problems_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  show_status();
+  problems_table_->resizeColumnToContents(0);
+  problems_table_->resizeColumnToContents(2);
+  problems_table_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+  update_status_bar();
 }
 
-void MainWindow::show_problem(std::size_t problem) {
-  if (problem >= found_.all().size()) return;
-  const Place place = found_.all()[problem].place;
-  show_side(Side::text);
-  editor_->go_to(place);
-  const KeyPath path = path_at(document_.loaded().root, place.begin);
+void MainWindow::go_to_problem(std::size_t problem_index) {
+  if (problem_index >= problems_.diagnostics().size()) return;
+  const SourceSpan span = problems_.diagnostics()[problem_index].span;
+  show_side_tab(SideTab::text);
+  editor_->select_span(span);
+  const KeyPath path = key_path_at(document_.loaded().root, span.begin);
   if (path.size() > 1) {
-    const QString name = (path[0] == "domains" ? "domain:" : "") + text(path[1]);
+    const QString name = (path[0] == "domains" ? "domain:" : "") + to_qstring(path[1]);
     scene_->select({name});
-    sheet_->show_thing(name);
+    property_sheet_->show_element(name);
   }
   editor_->setFocus();
 }
 
-void MainWindow::show_outline() {
-  // Of a large topology it takes its time: when somebody looks.
-  outline_is_old_ = !outline_->isVisible() && document_.shown().components.size() > 200;
-  if (outline_is_old_) return;
-  const Topology& topology = document_.shown();
-  const QSignalBlocker quiet(outline_);
-  const Node& root = document_.loaded().root;
-  struct Row {
-    QString kind, name, with, key;
+void MainWindow::update_outline() {
+  // Filling the table is slow for a large topology, so wait until it is visible.
+  outline_is_stale_ =
+      !outline_table_->isVisible() && document_.displayed_topology().components.size() > 200;
+  if (outline_is_stale_) return;
+  const Topology& topology = document_.displayed_topology();
+  const QSignalBlocker blocker(outline_table_);
+  const YamlValue& root = document_.loaded().root;
+  struct OutlineRow {
+    QString kind, name, related, element_name;
   };
-  std::vector<Row> rows;
+  std::vector<OutlineRow> rows;
   for (const TopologyComponent& c : topology.components) {
-    QStringList with;
-    for (const std::size_t d : c.domains) with << plain_name(topology.components[d].name);
-    for (const std::size_t end : c.between) with << text(topology.components[end].name);
-    rows.push_back(
-        {c.kind == nullptr ? tr("component") : told(c.kind->record.name).replace('_', ' '),
-         plain_name(c.name), with.join(", "), text(c.name)});
+    QStringList related;
+    for (const std::size_t d : c.domains) related << display_name(topology.components[d].name);
+    for (const std::size_t end : c.link_ends) related << to_qstring(topology.components[end].name);
+    rows.push_back({c.kind == nullptr ? tr("component")
+                                      : translate_message(c.kind->schema.name).replace('_', ' '),
+                    display_name(c.name), related.join(", "), to_qstring(c.name)});
   }
   for (const TopologyGroup& g : topology.groups) {
-    QStringList with;
-    for (const Ref ref : g.members) {
-      with << text(ref.group ? topology.groups[ref.index].name
-                             : topology.components[ref.index].name);
+    QStringList related;
+    for (const EntityRef ref : g.members) {
+      related << to_qstring(ref.is_group ? topology.groups[ref.index].name
+                                         : topology.components[ref.index].name);
     }
-    rows.push_back({tr("group"), text(g.name), with.join(", "), text(g.name)});
+    rows.push_back({tr("group"), to_qstring(g.name), related.join(", "), to_qstring(g.name)});
   }
   for (const TopologyService& s : topology.services) {
-    QStringList with;
-    for (const TopologyPath& path : s.paths) {
+    QStringList related;
+    for (const RequestPath& path : s.paths) {
       for (const std::size_t g : path.groups()) {
-        const QString name = text(topology.groups[g].name);
-        if (!with.contains(name)) with << name;
+        const QString name = to_qstring(topology.groups[g].name);
+        if (!related.contains(name)) related << name;
       }
     }
-    rows.push_back({tr("service"), text(s.name), with.join(" → "), text(s.name)});
+    rows.push_back({tr("service"), to_qstring(s.name), related.join(" → "), to_qstring(s.name)});
   }
-  for (const TopologyWork& w : topology.work) {
-    // Its form is part of the topology's.
-    rows.push_back({tr("planned work"), text(w.name), text(w.subject()), {}});
+  for (const PlannedWork& w : topology.planned_work) {
+    // The element name stays empty: maintenance is edited in the form of the whole topology.
+    rows.push_back({tr("planned work"), to_qstring(w.name), to_qstring(w.target_names()), {}});
   }
   for (const TopologyAlert& a : topology.alerts) {
-    QStringList with;
-    for (const NamedAt& watched : a.settings.names("watches")) with << text(watched.name);
-    rows.push_back({tr("alert"), text(a.name), with.join(", "), {}});
+    QStringList related;
+    for (const LocatedName& watched : a.settings.names("watches"))
+      related << to_qstring(watched.name);
+    rows.push_back({tr("alert"), to_qstring(a.name), related.join(", "), {}});
   }
   for (const TopologyCrew& c : topology.crews) {
-    rows.push_back({tr("crew"), text(c.name), {}, text(c.name)});
+    rows.push_back({tr("crew"), to_qstring(c.name), {}, to_qstring(c.name)});
   }
-  outline_->setRowCount(static_cast<int>(rows.size()));
-  std::map<std::string, QStringList> problems;
-  for (const Diagnostic& d : document_.loaded().problems()) {
-    const KeyPath path = path_at(root, d.place.begin);
-    if (path.size() > 1) problems[path[1]] << told(d.message);
+  outline_table_->setRowCount(static_cast<int>(rows.size()));
+  std::map<std::string, QStringList> problems_by_key;
+  for (const Diagnostic& d : document_.loaded().errors_or_warnings()) {
+    const KeyPath path = key_path_at(root, d.span.begin);
+    if (path.size() > 1) problems_by_key[path[1]] << translate_message(d.message);
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    QString state;
-    if (!problems.empty()) {
-      const auto at = written_at(root, rows[i].key.toStdString());
-      if (at && problems.count(at->key) != 0) state = problems[at->key].join("; ");
+    QString problem_text;
+    if (!problems_by_key.empty()) {
+      const auto location = locate_entry(root, rows[i].element_name.toStdString());
+      if (location && problems_by_key.count(location->key) != 0)
+        problem_text = problems_by_key[location->key].join("; ");
     }
-    const QStringList cells{rows[i].kind, rows[i].name, rows[i].with, state};
+    const QStringList cells{rows[i].kind, rows[i].name, rows[i].related, problem_text};
     for (int c = 0; c < 4; ++c) {
       auto* item = new QTableWidgetItem(cells[c]);
-      item->setData(Qt::UserRole, rows[i].key);
+      item->setData(Qt::UserRole, rows[i].element_name);
       if (c == 3) item->setForeground(theme_of(palette()).bad);
-      outline_->setItem(static_cast<int>(i), c, item);
+      outline_table_->setItem(static_cast<int>(i), c, item);
     }
   }
-  outline_->setColumnWidth(0, scaled(110));
-  outline_->setColumnWidth(1, scaled(150));
-  outline_->setColumnWidth(2, scaled(330));
+  outline_table_->setColumnWidth(0, scaled_px(110));
+  outline_table_->setColumnWidth(1, scaled_px(150));
+  outline_table_->setColumnWidth(2, scaled_px(330));
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// What the main window is made of, and how its parts tell each other of changes.
+// Builds the main window's pages and panels, and connects their signals.
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QMenu>
@@ -7,282 +7,304 @@
 #include <QToolButton>
 
 #include "gui/main_window.hpp"
-#include "gui/results/figures_table.hpp"
+#include "gui/results/estimates_table.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr int kNarrowWindow = 950;
+constexpr int kNarrowWindowWidth = 950;
 
 }  // namespace
 
 QWidget* MainWindow::make_design_page() {
   view_ = new CanvasView(document_, *scene_);
   editor_ = new YamlEditor(document_);
-  sheet_ = new PropertySheet(document_);
-  brief_ = new BriefForm(document_);
-  playback_ = new PlaybackPanel(document_, *scene_, *view_);
-  structure_ = new StructurePanel(document_, *scene_);
+  property_sheet_ = new PropertySheet(document_);
+  brief_form_ = new BriefForm(document_);
+  playback_panel_ = new PlaybackPanel(document_, *scene_, *view_);
+  structure_panel_ = new StructurePanel(document_, *scene_);
   palette_ = new Palette;
-  next_step_ = new NextStepBar(document_, found_);
-  problems_ = make_table("problems", 3);
-  outline_ = make_table("outline", 4);
-  for (QTableWidget* table : {problems_, outline_}) {
+  next_step_bar_ = new NextStepBar(document_, problems_);
+  problems_table_ = make_table("problems", 3);
+  outline_table_ = make_table("outline", 4);
+  for (QTableWidget* table : {problems_table_, outline_table_}) {
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
   }
-  outline_->horizontalHeader()->setStretchLastSection(true);
-  problems_->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Stretch);
-  side_ = new QTabWidget;
-  side_->setDocumentMode(true);
-  side_->setTabPosition(QTabWidget::South);
-  for (QWidget* side : std::initializer_list<QWidget*>{brief_, sheet_, editor_})
-    side_->addTab(side, {});
-  tray_ = new QStackedWidget;
-  for (QWidget* tray : std::initializer_list<QWidget*>{problems_, outline_, playback_, structure_})
-    tray_->addWidget(tray);
-  auto* middle = new QWidget;
-  auto* column = new QVBoxLayout(middle);
+  outline_table_->horizontalHeader()->setStretchLastSection(true);
+  problems_table_->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Stretch);
+  side_tabs_ = new QTabWidget;
+  side_tabs_->setDocumentMode(true);
+  side_tabs_->setTabPosition(QTabWidget::South);
+  for (QWidget* tab : std::initializer_list<QWidget*>{brief_form_, property_sheet_, editor_})
+    side_tabs_->addTab(tab, {});
+  bottom_panels_ = new QStackedWidget;
+  for (QWidget* panel : std::initializer_list<QWidget*>{problems_table_, outline_table_,
+                                                        playback_panel_, structure_panel_})
+    bottom_panels_->addWidget(panel);
+  auto* canvas_area = new QWidget;
+  auto* column = new QVBoxLayout(canvas_area);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
-  column->addWidget(next_step_);
+  column->addWidget(next_step_bar_);
   column->addWidget(view_, 1);
-  down_ = new QSplitter(Qt::Vertical);
-  down_->addWidget(middle);
-  down_->addWidget(tray_);
-  down_->setStretchFactor(0, 1);
-  tray_->setMinimumHeight(kControlHeight);  // or large text leaves no room for the drawing
-  tray_->hide();
-  across_ = new QSplitter(Qt::Horizontal);
-  across_->addWidget(palette_);
-  across_->addWidget(down_);
-  across_->addWidget(side_);
-  across_->setStretchFactor(1, 1);
-  return across_;
+  canvas_splitter_ = new QSplitter(Qt::Vertical);
+  canvas_splitter_->addWidget(canvas_area);
+  canvas_splitter_->addWidget(bottom_panels_);
+  canvas_splitter_->setStretchFactor(0, 1);
+  bottom_panels_->setMinimumHeight(kControlHeight);  // otherwise large text squeezes the canvas
+  bottom_panels_->hide();
+  design_splitter_ = new QSplitter(Qt::Horizontal);
+  design_splitter_->addWidget(palette_);
+  design_splitter_->addWidget(canvas_splitter_);
+  design_splitter_->addWidget(side_tabs_);
+  design_splitter_->setStretchFactor(1, 1);
+  return design_splitter_;
 }
 
-/// Where the window is narrow for its text, the palette shows icons alone, and an open tray takes
-/// the room of the properties.
-void MainWindow::size_panels() {
-  is_narrow_ = width() < scaled(kNarrowWindow);
-  side_->setVisible((!presenting_ || changes_figures()) && (!is_narrow_ || tray_->isHidden()));
-  const int left = scaled(is_narrow_ ? Palette::kNarrow : 176);
-  const int right = scaled(is_narrow_ ? 264 : 288);
-  palette_->setMinimumWidth(scaled(Palette::kNarrow));
-  across_->setSizes(
-      {left, std::max(right, width() - left - (side_->isHidden() ? 0 : right)), right});
-  const int tray = std::min(scaled(200), down_->height() / 2);
-  down_->setSizes({down_->height() - tray, tray});
-  outer_->setSizes({2 * width() / 5, 3 * width() / 5});
+/// Sets the splitter sizes. If the window is narrow for its text size, the palette shows only
+/// icons, and opening a bottom panel hides the side tabs.
+void MainWindow::resize_panels() {
+  is_narrow_ = width() < scaled_px(kNarrowWindowWidth);
+  side_tabs_->setVisible((!is_presenting_ || exercise_has_editable_keys()) &&
+                         (!is_narrow_ || bottom_panels_->isHidden()));
+  const int palette_width = scaled_px(is_narrow_ ? Palette::kIconOnlyWidth : 176);
+  const int side_width = scaled_px(is_narrow_ ? 264 : 288);
+  palette_->setMinimumWidth(scaled_px(Palette::kIconOnlyWidth));
+  design_splitter_->setSizes(
+      {palette_width,
+       std::max(side_width, width() - palette_width - (side_tabs_->isHidden() ? 0 : side_width)),
+       side_width});
+  const int panel_height = std::min(scaled_px(200), canvas_splitter_->height() / 2);
+  canvas_splitter_->setSizes({canvas_splitter_->height() - panel_height, panel_height});
+  main_splitter_->setSizes({2 * width() / 5, 3 * width() / 5});
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
   QMainWindow::resizeEvent(event);
-  if (is_narrow_ != (width() < scaled(kNarrowWindow))) size_panels();
+  if (is_narrow_ != (width() < scaled_px(kNarrowWindowWidth))) resize_panels();
 }
 
-QWidget* MainWindow::make_corner() {
+QWidget* MainWindow::make_corner_toolbar() {
   auto* corner = new QWidget;
   corner->setObjectName("tools");
   auto* row = new QHBoxLayout(corner);
-  row->setContentsMargins(0, 0, 2 * kSpace, kSpace);
+  row->setContentsMargins(0, 0, 2 * kSpacing, kSpacing);
   for (const char* name : {"undo", "redo"}) {
     auto* button = new QToolButton;
     button->setAutoRaise(true);
     button->setDefaultAction(actions_.at(name));
     row->addWidget(button);
   }
-  run_ = make_button(ButtonRole::main, "run");
-  row->addSpacing(kSpace);
-  row->addWidget(run_);
-  texts_.set([this] { run_->setText(tr("Run")); });
-  connect(run_, &QPushButton::clicked, this, &MainWindow::run);
+  run_button_ = make_button(ButtonRole::primary, "run");
+  row->addSpacing(kSpacing);
+  row->addWidget(run_button_);
+  retranslator_.add([this] { run_button_->setText(tr("Run")); });
+  connect(run_button_, &QPushButton::clicked, this, &MainWindow::run_simulation);
   return corner;
 }
 
 void MainWindow::make_status_bar() {
   statusBar()->setSizeGripEnabled(false);
-  statusBar()->setContentsMargins(kSpace, 0, kSpace, 0);
-  said_ = new Caption(TypeSize::note);
-  said_->setObjectName("said");
-  said_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-  zoom_ = new Caption(TypeSize::note, Weight::usual, &Theme::faint);
-  for (const Tray tray : {Tray::problems, Tray::outline, Tray::playback, Tray::structure}) {
-    QPushButton* const button = make_button(ButtonRole::quiet);
+  statusBar()->setContentsMargins(kSpacing, 0, kSpacing, 0);
+  status_label_ = new ThemedLabel(FontSize::caption);
+  status_label_->setObjectName("said");
+  status_label_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  zoom_label_ = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+  for (const BottomPanel panel : {BottomPanel::problems, BottomPanel::outline,
+                                  BottomPanel::playback, BottomPanel::structure}) {
+    QPushButton* const button = make_button(ButtonRole::compact);
     button->setCheckable(true);
-    tray_buttons_.push_back(button);
+    bottom_panel_buttons_.push_back(button);
     statusBar()->addWidget(button);
-    connect(button, &QPushButton::clicked, this,
-            [this, tray](bool on) { on ? show_tray(tray) : close_tray(); });
+    connect(button, &QPushButton::clicked, this, [this, panel](bool checked) {
+      checked ? show_bottom_panel(panel) : close_bottom_panel();
+    });
   }
-  statusBar()->addWidget(said_, 1);
-  statusBar()->addPermanentWidget(zoom_);
+  statusBar()->addWidget(status_label_, 1);
+  statusBar()->addPermanentWidget(zoom_label_);
 }
 
-void MainWindow::show_status() {
-  const bool is_drawing = front_->currentWidget() == outer_ && pages_->currentIndex() == 0;
-  // These keys have no modifier, and must not fire while a number is typed elsewhere.
+void MainWindow::update_status_bar() {
+  const bool on_design_page =
+      central_stack_->currentWidget() == main_splitter_ && page_tabs_->currentIndex() == 0;
+  // "." and "," have no modifier, so bind them only in playback, not while a number is typed.
   for (const auto& [name, key] : {std::pair("step", "."), {"back", ","}}) {
     const auto action = actions_.find(name);
     if (action == actions_.end()) continue;
-    action->second->setShortcut(QKeySequence(is_drawing && playback_->active() ? key : ""));
+    action->second->setShortcut(
+        QKeySequence(on_design_page && playback_panel_->is_active() ? key : ""));
   }
-  const auto count = static_cast<int>(found_.all().size());
-  const QStringList words{count == 0 ? tr("No problems") : tr("Problems (%1)").arg(count),
-                          tr("Outline"), tr("Playback"), tr("Structure")};
-  for (int i = 0; i < words.size(); ++i) {
-    QPushButton* const button = tray_buttons_[static_cast<std::size_t>(i)];
-    button->setText(words[i]);
-    button->setChecked(!tray_->isHidden() && tray_->currentIndex() == i);
-    button->setVisible(is_drawing);
+  const auto problem_count = static_cast<int>(problems_.diagnostics().size());
+  const QStringList labels{
+      problem_count == 0 ? tr("No problems") : tr("Problems (%1)").arg(problem_count),
+      tr("Outline"), tr("Playback"), tr("Structure")};
+  for (int i = 0; i < labels.size(); ++i) {
+    QPushButton* const button = bottom_panel_buttons_[static_cast<std::size_t>(i)];
+    button->setText(labels[i]);
+    button->setChecked(!bottom_panels_->isHidden() && bottom_panels_->currentIndex() == i);
+    button->setVisible(on_design_page);
   }
-  const auto stacked = std::ranges::count_if(
-      scene_->components(), [](const auto& c) { return c.second->shown_by()->parts().size() > 1; });
-  const QString parts =
-      stacked == 0
-          ? QString()
-          : tr("%1 parts, %2 of them in stacks").arg(scene_->components().size()).arg(stacked) +
-                "    ";
-  const cli::RunSummary* const summary =
-      pages_->currentWidget() == results_ ? results_->answer().summary() : nullptr;
-  zoom_->setText(is_drawing ? parts + share_text(view_->zoom())
-                 : summary != nullptr && outer_->isVisible()
-                     ? tr("%1; ranges are 95 % sure").arg(text(summary->runs))
-                     : QString());
+  const auto stacked_count = std::ranges::count_if(scene_->components(), [](const auto& c) {
+    return c.second->stack_top()->stacked_items().size() > 1;
+  });
+  const QString stack_note = stacked_count == 0 ? QString()
+                                                : tr("%1 parts, %2 of them in stacks")
+                                                          .arg(scene_->components().size())
+                                                          .arg(stacked_count) +
+                                                      "    ";
+  const report::RunSummary* const summary =
+      page_tabs_->currentWidget() == results_page_ ? results_page_->snapshot().summary() : nullptr;
+  zoom_label_->setText(on_design_page ? stack_note + format_share(view_->zoom())
+                       : summary != nullptr && main_splitter_->isVisible()
+                           ? tr("%1; ranges are 95 % sure").arg(to_qstring(summary->runs_text))
+                           : QString());
 }
 
 void MainWindow::make_pages() {
-  results_ = new ResultsPage(document_);
-  compare_ = new ComparePage(document_);
-  plan_ = new PlanPage(document_);
-  lessons_ =
-      new LessonsPage(LessonShelf(QFileInfo(settings_.fileName()).dir().filePath("lessons")));
+  results_page_ = new ResultsPage(document_);
+  compare_page_ = new ComparePage(document_);
+  plan_page_ = new PlanPage(document_);
+  lessons_page_ =
+      new LessonsPage(RecentLessons(QFileInfo(settings_.fileName()).dir().filePath("lessons")));
   last_page_ = new LastPage;
-  lesson_ = new LessonPanel;
-  lesson_->hide();
-  pages_ = new QTabWidget;
-  pages_->setObjectName("pages");
-  pages_->setDocumentMode(true);
-  for (QWidget* page :
-       std::initializer_list<QWidget*>{make_design_page(), results_, compare_, plan_, lessons_})
-    pages_->addTab(page, {});
-  outer_ = new QSplitter(Qt::Horizontal);
-  outer_->addWidget(lesson_);
-  outer_->addWidget(pages_);
-  outer_->setStretchFactor(1, 1);
-  start_ = new StartPage;
-  room_ = new RoomView;
-  front_ = new QStackedWidget;
-  for (QWidget* front : std::initializer_list<QWidget*>{outer_, start_, room_, last_page_})
-    front_->addWidget(front);
-  setCentralWidget(front_);
+  lesson_panel_ = new LessonPanel;
+  lesson_panel_->hide();
+  page_tabs_ = new QTabWidget;
+  page_tabs_->setObjectName("pages");
+  page_tabs_->setDocumentMode(true);
+  for (QWidget* page : std::initializer_list<QWidget*>{make_design_page(), results_page_,
+                                                       compare_page_, plan_page_, lessons_page_})
+    page_tabs_->addTab(page, {});
+  main_splitter_ = new QSplitter(Qt::Horizontal);
+  main_splitter_->addWidget(lesson_panel_);
+  main_splitter_->addWidget(page_tabs_);
+  main_splitter_->setStretchFactor(1, 1);
+  start_page_ = new StartPage;
+  slide_view_ = new SlideView;
+  central_stack_ = new QStackedWidget;
+  for (QWidget* screen_widget :
+       std::initializer_list<QWidget*>{main_splitter_, start_page_, slide_view_, last_page_})
+    central_stack_->addWidget(screen_widget);
+  setCentralWidget(central_stack_);
   make_status_bar();
-  texts_.set([this] {
-    pages_->setTabText(0, tr("Design"));
-    pages_->setTabText(1, tr("Results"));
-    pages_->setTabText(2, tr("Compare"));
-    pages_->setTabText(3, tr("Plan"));
-    pages_->setTabText(4, tr("Lessons"));
-    side_->setTabText(0, tr("Brief"));
-    side_->setTabText(1, tr("All properties"));
-    side_->setTabText(2, tr("Text"));
-    problems_->setHorizontalHeaderLabels({tr("line"), tr("problem"), QString()});
-    problems_->setAccessibleName(tr("Problems"));
-    outline_->setHorizontalHeaderLabels({tr("kind"), tr("name"), tr("in or with"), tr("state")});
-    outline_->setAccessibleName(tr("Outline: everything there is, as a table"));
+  retranslator_.add([this] {
+    page_tabs_->setTabText(0, tr("Design"));
+    page_tabs_->setTabText(1, tr("Results"));
+    page_tabs_->setTabText(2, tr("Compare"));
+    page_tabs_->setTabText(3, tr("Plan"));
+    page_tabs_->setTabText(4, tr("Lessons"));
+    side_tabs_->setTabText(0, tr("Brief"));
+    side_tabs_->setTabText(1, tr("All properties"));
+    side_tabs_->setTabText(2, tr("Text"));
+    problems_table_->setHorizontalHeaderLabels({tr("line"), tr("problem"), QString()});
+    problems_table_->setAccessibleName(tr("Problems"));
+    outline_table_->setHorizontalHeaderLabels(
+        {tr("kind"), tr("name"), tr("in or with"), tr("state")});
+    outline_table_->setAccessibleName(tr("Outline: everything there is, as a table"));
     view_->setAccessibleName(tr("Canvas; the outline has the same as a table"));
-    show_problems();
-    show_outline();
-    show_title();
+    update_problems_table();
+    update_outline();
+    update_title();
   });
   connect_pages();
 }
 
 void MainWindow::connect_pages() {
-  connect(&document_, &Document::refused, this, [this](const QString& what) {
-    say(tr("%1: the text as it is written does not allow it. Change it there.").arg(what));
+  connect(&document_, &Document::edit_rejected, this, [this](const QString& description) {
+    show_status_message(
+        tr("%1: the text as it is written does not allow it. Change it there.").arg(description));
   });
-  // What was selected was another document's.
+  // The selection belonged to the previous document.
   connect(&document_, &Document::opened, this, [this] {
     scene_->clearSelection();
-    thing_selected({});
+    on_selection_changed({});
   });
-  connect(scene_, &CanvasScene::names_selected, this, &MainWindow::thing_selected);
-  connect(view_, &CanvasView::clicked_to_look, this, &MainWindow::context_menu);
-  connect(view_, &CanvasView::rename_asked, this, &MainWindow::rename);
-  connect(view_, &CanvasView::renamed, this, &MainWindow::rename_to);
-  connect(sheet_, &PropertySheet::rename_asked, this, &MainWindow::rename);
-  connect(view_, &CanvasView::say, this, &MainWindow::say);
-  connect(results_, &ResultsPage::say, this, &MainWindow::say);
-  connect(compare_, &ComparePage::say, this, &MainWindow::say);
-  connect(plan_, &PlanPage::say, this, &MainWindow::say);
-  connect(plan_, &PlanPage::design_asked, this, [this](const QString& yaml, const QString& name) {
-    if (may_lose_changes()) show_copy(yaml, name);
+  connect(scene_, &CanvasScene::selection_changed, this, &MainWindow::on_selection_changed);
+  connect(view_, &CanvasView::context_menu_requested, this, &MainWindow::show_context_menu);
+  connect(view_, &CanvasView::rename_requested, this, &MainWindow::prompt_rename);
+  connect(view_, &CanvasView::name_edited, this, &MainWindow::apply_rename);
+  connect(property_sheet_, &PropertySheet::rename_requested, this, &MainWindow::prompt_rename);
+  connect(view_, &CanvasView::status_message, this, &MainWindow::show_status_message);
+  connect(results_page_, &ResultsPage::status_message, this, &MainWindow::show_status_message);
+  connect(compare_page_, &ComparePage::status_message, this, &MainWindow::show_status_message);
+  connect(plan_page_, &PlanPage::status_message, this, &MainWindow::show_status_message);
+  connect(plan_page_, &PlanPage::open_design_requested, this,
+          [this](const QString& yaml, const QString& name) {
+            if (confirm_discard_changes()) load_unsaved_copy(yaml, name);
+          });
+  connect(playback_panel_, &PlaybackPanel::status_message, this, &MainWindow::show_status_message);
+  connect(structure_panel_, &StructurePanel::status_message, this,
+          &MainWindow::show_status_message);
+  connect(palette_, &Palette::add_requested, this,
+          [this](const QString& kind) { view_->add_from_palette(kind); });
+  connect(problems_table_, &QTableWidget::cellActivated, this,
+          [this](int row) { go_to_problem(static_cast<std::size_t>(row)); });
+  connect(brief_form_, &BriefForm::clone_requested, view_, &CanvasView::clone_selected);
+  connect(brief_form_, &BriefForm::what_if_requested, this,
+          [this](const QString& element, QPoint global_pos) {
+            auto* menu = new QMenu(this);
+            menu->setAttribute(Qt::WA_DeleteOnClose);
+            add_what_if_actions(*menu, element);
+            menu->popup(global_pos);
+          });
+  connect(next_step_bar_, &NextStepBar::failure_rates_requested, this, [this] {
+    const auto& components = document_.displayed_topology().components;
+    const auto server = std::ranges::find_if(components, [](const auto& c) {
+      return c.is_network_node() && !c.failure_modes().empty();
+    });
+    if (server != components.end()) view_->select_and_show(to_qstring(server->name));
+    show_side_tab(SideTab::brief);
   });
-  connect(playback_, &PlaybackPanel::say, this, &MainWindow::say);
-  connect(structure_, &StructurePanel::say, this, &MainWindow::say);
-  connect(palette_, &Palette::asked, this, [this](const QString& kind) { view_->add(kind); });
-  connect(problems_, &QTableWidget::cellActivated, this,
-          [this](int row) { show_problem(static_cast<std::size_t>(row)); });
-  connect(brief_, &BriefForm::twin_asked, view_, &CanvasView::add_twin_of_selected);
-  connect(brief_, &BriefForm::what_if_asked, this, [this](const QString& thing, QPoint global) {
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    add_what_ifs(*menu, thing);
-    menu->popup(global);
+  connect(results_page_, &ResultsPage::snapshot_changed, this, [this] {
+    slide_view_->show_snapshot(results_page_->snapshot());
+    update_status_bar();
   });
-  connect(next_step_, &NextStepBar::rates_asked, this, [this] {
-    const auto& all = document_.shown().components;
-    const auto server = std::ranges::find_if(
-        all, [](const auto& c) { return c.in_graph() && !c.failures().empty(); });
-    if (server != all.end()) view_->show_thing(text(server->name));
-    show_side(Side::brief);
-  });
-  connect(results_, &ResultsPage::answer_changed, this, [this] {
-    room_->show_answer(results_->answer());
-    show_status();
-  });
-  connect(room_, &RoomView::left, this, [this] { present(false); });
-  connect(pages_, &QTabWidget::currentChanged, this, &MainWindow::show_status);
-  connect(view_, &DiagramView::zoomed, this, &MainWindow::show_status);
+  connect(slide_view_, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
+  connect(page_tabs_, &QTabWidget::currentChanged, this, &MainWindow::update_status_bar);
+  connect(view_, &DiagramView::zoom_changed, this, &MainWindow::update_status_bar);
   connect(
-      start_, &StartPage::forget_file, this,
+      start_page_, &StartPage::forget_file_requested, this,
       [this](const QString& path) {
         QStringList recent = settings_.value("recent").toStringList();
         recent.removeAll(path);
         settings_.setValue("recent", recent);
-        show_recent();
+        update_recent_files();
       },
       Qt::QueuedConnection);
-  connect(outline_, &QTableWidget::currentCellChanged, this, [this](int row) {
-    if (selecting_ || row < 0 || outline_->item(row, 1) == nullptr) return;
-    const QString name = outline_->item(row, 1)->data(Qt::UserRole).toString();
-    selecting_ = true;
-    view_->show_thing(name);
-    sheet_->show_thing(name);
-    brief_->show_things({name});
-    selecting_ = false;
+  connect(outline_table_, &QTableWidget::currentCellChanged, this, [this](int row) {
+    if (is_syncing_selection_ || row < 0 || outline_table_->item(row, 1) == nullptr) return;
+    const QString name = outline_table_->item(row, 1)->data(Qt::UserRole).toString();
+    is_syncing_selection_ = true;
+    view_->select_and_show(name);
+    property_sheet_->show_element(name);
+    brief_form_->set_selection({name});
+    is_syncing_selection_ = false;
   });
-  connect(outline_, &QTableWidget::cellActivated, this,
-          [this](int row) { rename(outline_->item(row, 1)->data(Qt::UserRole).toString()); });
-  connect(lessons_, &LessonsPage::open_topology, this, &MainWindow::open_library);
-  connect(lessons_, &LessonsPage::compare_topology, this, [this](const QString& name) {
-    compare_->add_file(text(library_path(name.toStdString())));
-    show_page(Page::compare);
+  connect(outline_table_, &QTableWidget::cellActivated, this, [this](int row) {
+    prompt_rename(outline_table_->item(row, 1)->data(Qt::UserRole).toString());
   });
-  connect(playback_, &PlaybackPanel::active_changed, this, [this](bool active) {
-    show_outline();
-    show_status();
-    next_step_->set_resting(active || presenting_);
-    if (presenting_) active ? show_tray(Tray::playback) : close_tray();
+  connect(lessons_page_, &LessonsPage::open_topology_requested, this,
+          &MainWindow::open_library_topology);
+  connect(lessons_page_, &LessonsPage::compare_topology_requested, this,
+          [this](const QString& name) {
+            compare_page_->add_file(to_qstring(library_path(name.toStdString())));
+            show_page(Page::compare);
+          });
+  connect(playback_panel_, &PlaybackPanel::active_changed, this, [this](bool active) {
+    update_outline();
+    update_status_bar();
+    next_step_bar_->set_suppressed(active || is_presenting_);
+    if (is_presenting_) active ? show_bottom_panel(BottomPanel::playback) : close_bottom_panel();
   });
-  connect(start_, &StartPage::asked, this,
+  connect(start_page_, &StartPage::action_requested, this,
           [this](const QString& name) { actions_.at(name)->trigger(); });
-  connect(start_, &StartPage::open_topology, this, &MainWindow::open_library);
-  connect(start_, &StartPage::open_file, this, [this](const QString& path) {
-    if (may_lose_changes()) open(path);
+  connect(start_page_, &StartPage::open_topology_requested, this,
+          &MainWindow::open_library_topology);
+  connect(start_page_, &StartPage::open_file_requested, this, [this](const QString& path) {
+    if (confirm_discard_changes()) open(path);
   });
   connect_lessons();
 }

@@ -75,10 +75,9 @@ fuzz() {
   return $status
 }
 
-timed "format, and clang-tidy on what was changed last" one scripts/lint.sh
-timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_told exact_tests agreement_tests
+timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_generated_files exact_tests agreement_tests
   reference_tests solver_tests models_tests estimate_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
-  verdict_tests editing_tests tidy_tests study_tests cli_tests nines_bench nines_gui_bench
+  verdict_tests editing_tests source_layout_tests study_tests cli_tests nines_bench nines_gui_bench
   $([ "$long" = no ] || echo coverage_tests)" --preset release
 timed "statistics, studies, commands, front end, installation" suite build/release \
   -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'
@@ -100,7 +99,7 @@ if [ "$long" = yes ]; then
   timed "build: fuzzer" build fuzz reader_fuzz --preset fuzz
   timed "fuzzing the reader for ten minutes" one fuzz
 fi
-timed "thread sanitizer" suite build/tsan -R 'Blocks|IsStoppedAndGoesOn|Plan.DoesNot'
+timed "thread sanitizer" suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.DoesNot'
 
 echo "$table"
 echo "$passed passed, $failed failed"

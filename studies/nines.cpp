@@ -4,14 +4,14 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/figures.hpp"
+#include "studies/estimate/named_estimates.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
 
 struct Simulation::Loaded {
-  PreparedPtr topology;
+  PreparedTopologyPtr topology;
   std::string warnings;
 };
 
@@ -19,17 +19,17 @@ static_assert(Simulation::Options{}.horizon_s == kYear_s, "as `nines run`");
 
 namespace {
 
-template <class Made>
-std::shared_ptr<const Made> made_of(nines::Loaded loaded) {
-  std::string told = render(loaded.problems(), loaded.source);
-  if (!loaded.topology) throw std::runtime_error(told);
-  loaded.topology->system();  // what does not compile is refused now
-  return std::make_shared<Made>(Made{loaded.topology, std::move(told)});
+template <class LoadedType>
+std::shared_ptr<const LoadedType> make_loaded_or_throw(nines::LoadResult loaded) {
+  std::string diagnostics = format_diagnostics(loaded.errors_or_warnings(), loaded.source);
+  if (!loaded.topology) throw std::runtime_error(diagnostics);
+  loaded.topology->system();  // compile now, so that errors are thrown on loading
+  return std::make_shared<LoadedType>(LoadedType{loaded.topology, std::move(diagnostics)});
 }
 
-Results results_of(const Prepared& topology, const Simulation::Options& options,
-                   Sampling sampling) {
-  Campaign campaign = campaign_for(topology);
+Results simulate_with_options(const PreparedTopology& topology, const Simulation::Options& options,
+                              Sampling sampling) {
+  Campaign campaign = default_campaign(topology);
   campaign.sampling = sampling;
   campaign.runs = options.runs;
   campaign.horizon_s = options.horizon_s;
@@ -40,9 +40,9 @@ Results results_of(const Prepared& topology, const Simulation::Options& options,
   const RunResult result = simulate(topology, campaign);
   Results results;
   results.runs = result.outcome.summary.runs;
-  for (const Figure& figure : figures_of(result.estimates)) {
-    results.figures[figure.subject][figure.measure] = {figure.estimate.value, figure.estimate.low,
-                                                       figure.estimate.high};
+  for (const NamedEstimate& named : flatten_estimates(result.estimates)) {
+    results.figures[named.subject][named.measure] = {named.estimate.value, named.estimate.low,
+                                                     named.estimate.high};
   }
   return results;
 }
@@ -52,37 +52,38 @@ Results results_of(const Prepared& topology, const Simulation::Options& options,
 Simulation::Simulation(std::shared_ptr<const Loaded> loaded) : loaded_(std::move(loaded)) {}
 
 Simulation::Simulation(const std::string& path_or_name)
-    : loaded_(made_of<Loaded>(load_topology_file(topology_path(path_or_name)))) {}
+    : loaded_(
+          make_loaded_or_throw<Loaded>(load_topology_file(resolve_topology_path(path_or_name)))) {}
 
 Simulation Simulation::from_text(const std::string& text, const std::string& name) {
-  return Simulation(made_of<Loaded>(load_topology(name, text, {})));
+  return Simulation(make_loaded_or_throw<Loaded>(load_topology(name, text, {})));
 }
 
 const std::string& Simulation::warnings() const { return loaded_->warnings; }
 
 Results Simulation::run(const Options& options) const {
-  return results_of(*loaded_->topology, options, Sampling::fixed);
+  return simulate_with_options(*loaded_->topology, options, Sampling::fixed);
 }
 
 Results Simulation::run_as_needed(const Options& options) const {
-  return results_of(*loaded_->topology, options, Sampling::as_needed);
+  return simulate_with_options(*loaded_->topology, options, Sampling::as_needed);
 }
 
 const Range& Results::at(const std::string& subject, const std::string& figure) const {
-  const auto names = [](const auto& map) {
-    std::string all;
-    for (const auto& [name, value] : map) all += (all.empty() ? "" : ", ") + name;
-    return all;
+  const auto join_keys = [](const auto& map) {
+    std::string joined;
+    for (const auto& [name, value] : map) joined += (joined.empty() ? "" : ", ") + name;
+    return joined;
   };
-  const auto of = figures.find(subject);
-  if (of == figures.end()) {
-    throw std::out_of_range(
-        fmt::format("no service or group is called '{}'; there are: {}", subject, names(figures)));
+  const auto by_measure = figures.find(subject);
+  if (by_measure == figures.end()) {
+    throw std::out_of_range(fmt::format("no service or group is called '{}'; there are: {}",
+                                        subject, join_keys(figures)));
   }
-  const auto found = of->second.find(figure);
-  if (found != of->second.end()) return found->second;
-  throw std::out_of_range(
-      fmt::format("'{}' has no figure '{}'; there are: {}", subject, figure, names(of->second)));
+  const auto found = by_measure->second.find(figure);
+  if (found != by_measure->second.end()) return found->second;
+  throw std::out_of_range(fmt::format("'{}' has no figure '{}'; there are: {}", subject, figure,
+                                      join_keys(by_measure->second)));
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// nines as a library: load a topology, simulate it, read its figures. This header needs no other
-// one of nines.
+// The public C++ API of nines: load a topology, simulate it and read the estimates. This header
+// depends on no other header of nines.
 #pragma once
 
 #include <cstdint>
@@ -10,44 +10,44 @@
 
 namespace nines {
 
-/// An estimate with its confidence interval. A side on which nothing is known is infinite.
+/// An estimate with its confidence interval. An unknown limit is infinite.
 struct Range {
   double value = 0.0;
   double low = 0.0;
   double high = 0.0;
 };
 
-/// The figures of a simulation.
+/// The estimates from a simulation.
 class [[gnu::visibility("default")]] Results {
  public:
-  /// The figures of a service or a group by name, as `nines run --csv` calls them: "availability",
-  /// "downtime_per_year_s", "outages_per_year". Those of the whole topology stand under "".
+  /// Estimates by service or group name ("" for the whole topology), then by measure. The measures
+  /// are those of `nines run --csv`, such as "availability" and "downtime_per_year_s".
   std::map<std::string, std::map<std::string, Range>> figures;
-  std::uint64_t runs = 0;  ///< simulated histories
+  std::uint64_t runs = 0;  ///< number of simulated runs
 
-  /// One figure. Throws std::out_of_range, with the names that there are.
+  /// Returns one estimate. Throws std::out_of_range, listing the valid names, if it does not exist.
   const Range& at(const std::string& subject, const std::string& figure) const;
 };
 
-/// A topology that is ready to be simulated. Several threads may run it at a time.
+/// A topology that is ready to be simulated. Several threads may run it at the same time.
 class [[gnu::visibility("default")]] Simulation {
  public:
-  /// Reads a file, or a topology that comes with nines, by name. Throws std::runtime_error, with
-  /// the message that `nines run` prints, if it cannot be read or is wrong.
+  /// Loads a file, or a bundled topology by name. Throws std::runtime_error, with the message that
+  /// `nines run` prints, if the topology is unreadable or invalid.
   explicit Simulation(const std::string& path_or_name);
-  /// Takes the text of a topology, which `name` stands for in messages.
+  /// Loads a topology from YAML text. Error messages refer to it as `name`.
   static Simulation from_text(const std::string& text, const std::string& name = "topology");
 
   struct Options {
-    std::uint64_t runs = 10'000;           ///< histories
-    double horizon_s = 365.0 * 24 * 3600;  ///< length of each
-    std::uint64_t seed = 1;                ///< equal seeds give equal figures
-    double confidence = 0.95;              ///< of the intervals
-    unsigned threads = 0;                  ///< 0: as many as there are usable cores
-    bool steady_state = false;             ///< starts in the long run, not with all new
+    std::uint64_t runs = 10'000;           ///< number of independent runs
+    double horizon_s = 365.0 * 24 * 3600;  ///< simulated time of each run
+    std::uint64_t seed = 1;                ///< the same seed gives the same results
+    double confidence = 0.95;              ///< level of the confidence intervals
+    unsigned threads = 0;                  ///< 0: all usable cores
+    bool steady_state = false;             ///< false: all components start new
   };
   /// Simulates exactly `options.runs` runs, as `nines run --runs N` does. Throws
-  /// std::invalid_argument if an option is impossible.
+  /// std::invalid_argument if an option is invalid.
   Results run(const Options& options) const;
   Results run() const { return run(Options{}); }
   /// Simulates as `nines run` does by default: up to `options.runs` plain runs, then rare-event
@@ -55,7 +55,7 @@ class [[gnu::visibility("default")]] Simulation {
   Results run_as_needed(const Options& options) const;
   Results run_as_needed() const { return run_as_needed(Options{}); }
 
-  /// What is right but may not be meant, as `nines validate` prints it; empty: nothing.
+  /// Returns the warnings that `nines validate` prints, or an empty string.
   const std::string& warnings() const;
 
  private:

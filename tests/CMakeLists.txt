@@ -1,15 +1,15 @@
-# Tests mirror the floors. Each suite has a label: `ctest -L models`. scripts/test.sh says which run
+# Tests mirror the layers. Each suite has a label: `ctest -L models`. scripts/test.sh says which run
 # optimised and which with sanitizers.
 include(GoogleTest)
 
 # The one file that knows where the build lies, so that the compiler cache serves other clones.
-add_library(nines_places STATIC places.cpp)
-target_link_libraries(nines_places PUBLIC nines_flags)
-set_source_files_properties(places.cpp PROPERTIES COMPILE_DEFINITIONS
+add_library(nines_test_paths STATIC paths.cpp)
+target_link_libraries(nines_test_paths PUBLIC nines_flags)
+set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS
   "NINES_SOURCE_DIRECTORY=\"${PROJECT_SOURCE_DIR}\";NINES_BUILD_DIRECTORY=\"${PROJECT_BINARY_DIR}\"")
 
 # The slow, obvious simulator that the fast one is held to.
-add_library(nines_reference STATIC engine/reference_simulator.cpp)
+add_library(nines_reference STATIC engine/run/reference_simulator.cpp)
 target_link_libraries(nines_reference PUBLIC nines_engine)
 
 # COST: long ones begin first, so that no core waits for them at the end, and those that wait for
@@ -18,7 +18,7 @@ target_link_libraries(nines_reference PUBLIC nines_engine)
 function(nines_test name)
   cmake_parse_arguments(ARG "AT_ONCE" "LABEL" "SOURCES;LIBRARIES" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
-  target_link_libraries(${name} PRIVATE ${ARG_LIBRARIES} nines_places nines_quick GTest::gtest
+  target_link_libraries(${name} PRIVATE ${ARG_LIBRARIES} nines_test_paths nines_quick GTest::gtest
     GTest::gtest_main)
   if(ARG_AT_ONCE)
     add_test(NAME ${name} COMMAND ${name} --gtest_brief=1)
@@ -32,7 +32,8 @@ nines_test(exact_tests LABEL exact SOURCES reference/exact_test.cpp reference/st
   LIBRARIES nines_studies nlohmann_json::nlohmann_json)
 nines_test(agreement_tests LABEL agreement SOURCES agreement/agreement_test.cpp
   LIBRARIES nines_studies)
-nines_test(reference_tests LABEL reference SOURCES reference/cases_test.cpp reference/failover_test.cpp
+nines_test(reference_tests LABEL reference SOURCES reference/cases_test.cpp
+    reference/failover_test.cpp
   reference/measured_test.cpp
   LIBRARIES nines_studies nlohmann_json::nlohmann_json)
 
@@ -70,14 +71,14 @@ add_executable(nines_agreement agreement/agreement_table.cpp)
 target_link_libraries(nines_agreement PRIVATE nines_studies nines_quick)
 
 add_executable(nines_measured reference/measured_table.cpp)
-target_link_libraries(nines_measured PRIVATE nines_studies nines_places nines_quick)
+target_link_libraries(nines_measured PRIVATE nines_studies nines_test_paths nines_quick)
 
 if(NINES_BENCHMARKS)
   find_package(benchmark REQUIRED)
   add_executable(nines_bench bench/bench.cpp bench/growth_bench.cpp bench/rare_bench.cpp)
-  target_link_libraries(nines_bench PRIVATE nines_studies nines_places benchmark::benchmark)
+  target_link_libraries(nines_bench PRIVATE nines_studies nines_test_paths benchmark::benchmark)
   add_executable(nines_study_bench bench/study_bench.cpp)
-  target_link_libraries(nines_study_bench PRIVATE nines_studies nines_places)
+  target_link_libraries(nines_study_bench PRIVATE nines_studies nines_test_paths)
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
     --benchmark_filter=small)
@@ -85,12 +86,15 @@ if(NINES_BENCHMARKS)
 endif()
 
 nines_test(engine_tests LABEL engine
-  SOURCES engine/calendar_test.cpp engine/random_test.cpp engine/contract_test.cpp
-    engine/cores_test.cpp engine/fluids_test.cpp engine/statistics_test.cpp
+  SOURCES engine/run/event_queue_test.cpp engine/random/random_test.cpp
+    engine/contract/builder_test.cpp engine/contract/evaluations_test.cpp
+    engine/contract/failure_modes_test.cpp engine/contract/fluid_levels_test.cpp
+    engine/contract/full_model_test.cpp engine/contract/reactions_test.cpp
+    engine/base/cores_test.cpp engine/run/fluids_test.cpp engine/statistics/statistics_test.cpp
   LIBRARIES nines_solver nines_reference)
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.
-nines_test(solver_tests LABEL solver SOURCES engine/explore_test.cpp
-    engine/published_chains_test.cpp engine/solve_test.cpp
+nines_test(solver_tests LABEL solver SOURCES engine/solve/explore_test.cpp
+    engine/solve/published_chains_test.cpp engine/solve/solve_test.cpp
   LIBRARIES nines_solver)
 # The first block of C++ of a page of the manual, as a file of that name.
 function(code_of_page page file)
@@ -102,47 +106,74 @@ endfunction()
 code_of_page(internals/add-a-measure.md all_up.cpp)
 code_of_page(internals/add-a-mechanism.md all_of.cpp)
 nines_test(models_tests LABEL models
-  SOURCES models/cache_test.cpp models/causes_test.cpp models/close_look_test.cpp models/conflicts_test.cpp models/connections_test.cpp models/copies_test.cpp
-    models/detection_test.cpp models/domains_test.cpp models/emptied_test.cpp models/experiment_test.cpp models/failover_test.cpp models/generated_failover_test.cpp
-    models/generated_replication_test.cpp models/generated_topology_test.cpp models/holders_test.cpp models/hosts_test.cpp
-    models/load_test.cpp models/maintenance_test.cpp models/missed_test.cpp models/network_test.cpp models/overload_test.cpp
-    models/pause_minority_test.cpp models/on_call_test.cpp models/people_test.cpp models/products_test.cpp models/queue_test.cpp models/quorum_test.cpp
-    models/recovery_test.cpp models/release_test.cpp models/replication_test.cpp models/raid_test.cpp models/scaling_test.cpp models/second_time_test.cpp models/selection_test.cpp models/service_hours_test.cpp models/sessions_test.cpp models/shards_test.cpp models/summary_test.cpp models/work_test.cpp
-    models/noticed_test.cpp models/generated_people_test.cpp models/generated_laws_test.cpp
-    manual/code_test.cpp ${CMAKE_CURRENT_BINARY_DIR}/all_up.cpp ${CMAKE_CURRENT_BINARY_DIR}/all_of.cpp
+  SOURCES models/policies/cache_test.cpp models/measures/causes_test.cpp
+    models/measures/state_measures_test.cpp models/mechanisms/conflicts_test.cpp
+    models/compiled/least_connections_test.cpp models/policies/replicas_test.cpp
+    models/mechanisms/detection_test.cpp models/mechanisms/domains_test.cpp
+    models/mechanisms/empty_primary_test.cpp models/mechanisms/experiment_test.cpp
+    models/mechanisms/failover_test.cpp models/generated/failover_invariants_test.cpp
+    models/generated/replication_invariants_test.cpp models/generated/topology_invariants_test.cpp
+    models/mechanisms/quorum_data_test.cpp models/mechanisms/hosts_test.cpp
+    models/compiled/load_test.cpp models/mechanisms/replacement_test.cpp
+    models/mechanisms/missed_writes_test.cpp models/compiled/network_test.cpp
+    models/mechanisms/overload_test.cpp
+    models/policies/pause_minority_test.cpp models/mechanisms/on_call_test.cpp
+    models/mechanisms/repair_delays_test.cpp models/products_test.cpp models/policies/queue_test.cpp
+    models/policies/quorum_test.cpp
+    models/mechanisms/recovery_test.cpp models/mechanisms/release_test.cpp
+    models/mechanisms/replication_test.cpp models/mechanisms/replication_exact_test.cpp
+    models/policies/raid_test.cpp models/mechanisms/autoscaling_test.cpp
+    models/repeated_faults_test.cpp models/mechanisms/selection_test.cpp
+    models/measures/service_hours_test.cpp models/mechanisms/sessions_test.cpp
+    models/compiled/shards_test.cpp models/measures/summary_test.cpp
+    models/mechanisms/maintenance_test.cpp
+    models/mechanisms/alerts_test.cpp models/generated/repair_invariants_test.cpp
+    models/generated/conservation_test.cpp
+    manual/code_test.cpp ${CMAKE_CURRENT_BINARY_DIR}/all_up.cpp
+    ${CMAKE_CURRENT_BINARY_DIR}/all_of.cpp
   LIBRARIES nines_studies nines_reference)
 # A false alarm of g++ 12 inside fmt's buffers (GCC bug 105329).
 foreach(name models_tests agreement_tests)
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
 endforeach()
-nines_test(blocks_tests LABEL engine SOURCES engine/blocks_test.cpp LIBRARIES nines_engine)
+nines_test(blocks_tests LABEL engine SOURCES engine/run/blocks_test.cpp LIBRARIES nines_engine)
 nines_test(topologies_tests AT_ONCE LABEL topologies
-  SOURCES topologies/bad_test.cpp topologies/broken_test.cpp topologies/import_haproxy_test.cpp
-    topologies/import_hints_test.cpp topologies/language_test.cpp topologies/sources_test.cpp topologies/csv_test.cpp
-    topologies/text_test.cpp topologies/warnings_test.cpp topologies/what_if_test.cpp typing.cpp
+  SOURCES topologies/language/diagnostics_test.cpp topologies/language/corrupt_input_test.cpp
+    topologies/importing/haproxy_test.cpp
+    topologies/importing/import_hints_test.cpp topologies/language/language_test.cpp
+    topologies/reading/sources_test.cpp topologies/language/csv_test.cpp
+    topologies/language/text_test.cpp topologies/loading/warnings_test.cpp
+    topologies/loading/what_if_test.cpp apply_hint.cpp
   LIBRARIES nines_topologies)
-nines_test(tidy_tests LABEL tidy SOURCES tidy/floors_test.cpp)
-nines_test(estimate_tests LABEL experiments SOURCES studies/estimate/by_run_test.cpp studies/run/compare_test.cpp studies/rare_events/designs_test.cpp studies/rare_events/mechanisms_test.cpp studies/rare_events/rare_events_test.cpp studies/estimate/campaign_test.cpp studies/fit/table_test.cpp studies/fit/fit_test.cpp studies/estimate/hardy_test.cpp
-    studies/rare_events/random_sources_test.cpp studies/rare_events/rare_causes_test.cpp studies/estimate/undersampled_test.cpp studies/run/stopping_test.cpp
-    studies/estimate/decision_test.cpp studies/estimate/money_test.cpp
+nines_test(source_layout_tests LABEL tidy SOURCES source_layout_test.cpp)
+nines_test(estimate_tests LABEL experiments SOURCES studies/estimate/rate_basis_test.cpp
+    studies/run/compare_test.cpp studies/rare_events/designs_test.cpp
+    studies/rare_events/mechanisms_test.cpp studies/rare_events/rare_events_test.cpp
+    studies/estimate/campaign_test.cpp studies/fit/table_test.cpp studies/fit/fit_test.cpp
+    studies/estimate/robustness_test.cpp
+    studies/rare_events/random_sources_test.cpp studies/rare_events/rare_causes_test.cpp
+    studies/estimate/undersampled_test.cpp studies/run/stopping_test.cpp
+    studies/estimate/decision_support_test.cpp studies/estimate/cost_estimates_test.cpp
   LIBRARIES nines_cli nines_library nines_reference)
 add_dependencies(estimate_tests nines)
 nines_test(study_tests LABEL studies
-  SOURCES studies/study/bad_study_test.cpp studies/plan/plan_load_test.cpp studies/plan/plan_test.cpp
-    studies/playback/playback_test.cpp studies/study/store_test.cpp typing.cpp
+  SOURCES studies/study/bad_study_test.cpp studies/plan/plan_load_test.cpp
+    studies/plan/plan_test.cpp
+    studies/playback/playback_test.cpp studies/study/store_test.cpp apply_hint.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 nines_test(purchase_tests LABEL reference
   SOURCES studies/purchase/purchase_test.cpp studies/plan/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
   SOURCES studies/lesson/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
-nines_test(verdict_tests LABEL reference SOURCES studies/report/consistency_test.cpp studies/report/verdicts_test.cpp
+nines_test(verdict_tests LABEL reference SOURCES studies/report/consistency_test.cpp
+    studies/report/verdicts_test.cpp
   LIBRARIES nines_cli nlohmann_json::nlohmann_json)
 add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival
-  SOURCES studies/study/continuity_test.cpp studies/study/survival_test.cpp
+  SOURCES studies/study/resume_test.cpp studies/study/end_to_end_test.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
 add_dependencies(survival_tests nines)
 # A Slurm of one machine, where its daemons are installed and may run.
@@ -179,40 +210,47 @@ set_tests_properties(manual PROPERTIES LABELS install TIMEOUT 900 COST 100)
 add_test(NAME workflow COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
 set_tests_properties(workflow PROPERTIES LABELS install TIMEOUT 120)
-nines_test(cli_tests LABEL cli SOURCES studies/cli/cli_test.cpp studies/cli/program_test.cpp
+nines_test(cli_tests LABEL cli SOURCES studies/cli/cli_test.cpp studies/cli/partial_results_test.cpp
   LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests nines)
-nines_test(coverage_tests LABEL long SOURCES studies/estimate/coverage_test.cpp LIBRARIES nines_studies)
+nines_test(coverage_tests LABEL long SOURCES studies/estimate/coverage_test.cpp LIBRARIES
+    nines_studies)
 
 if(NINES_GUI)
-  nines_test(editing_tests AT_ONCE LABEL gui SOURCES gui/building_test.cpp gui/editing_test.cpp
-    gui/layout_test.cpp LIBRARIES nines_editing)
+  nines_test(editing_tests AT_ONCE LABEL gui SOURCES gui/editing/compound_edits_test.cpp
+    gui/editing/document_edit_test.cpp
+    topologies/layout/layout_test.cpp LIBRARIES nines_editing)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
-  # The window for the scripts of snapshots/generated_inputs.
-  add_executable(nines_driven gui/driven.cpp)
+  # The window for the scripts of snapshots/generated_inputs.py.
+  add_executable(nines_driven gui/driver_main.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
-  add_executable(gui_tests gui/classroom_test.cpp gui/draw_test.cpp gui/file_on_disk_test.cpp
-    gui/keyboard_test.cpp gui/korean_test.cpp gui/lesson_test.cpp
-    gui/style_test.cpp gui/main.cpp gui/meeting_test.cpp gui/plan_test.cpp gui/robust_test.cpp
-    gui/run_test.cpp gui/shown_test.cpp)
-  target_link_libraries(gui_tests PRIVATE nines_driver nines_places nlohmann_json::nlohmann_json)
+  add_executable(gui_tests gui/results/classroom_test.cpp gui/canvas/draw_test.cpp
+    gui/document/file_on_disk_test.cpp
+    gui/forms/keyboard_test.cpp gui/korean_test.cpp gui/lessons/lesson_test.cpp
+    gui/style/text_fit_test.cpp gui/main.cpp gui/results/meeting_test.cpp gui/plan/plan_test.cpp
+    gui/robustness_test.cpp
+    gui/results/run_test.cpp gui/snapshot_test.cpp)
+  target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   # One process for each file of tests: a window takes longer to start than most of them to run.
-  foreach(name Draw Running Play Teaching Robust Words Charts Program Korean Classroom Shown EventLoop
-      Look Meeting Planning Keyboard FileOnDisk)
+  foreach(name CanvasEditing SimulationRun InteractivePlayback LessonUi Robustness Formatting
+      ChartOutput GuiCommandLine Korean ClassroomDisplay WindowSnapshot EventLoop Rendering
+      DesignReview PurchasePlanning Keyboard FileOnDisk)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
-      ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
+      ENVIRONMENT "QT_QPA_PLATFORM=offscreen" FAIL_REGULAR_EXPRESSION "Running 0 tests")
   endforeach()
   add_test(NAME gui.UnderX COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/gui/under_x.sh $<TARGET_FILE:gui_tests>
-    --gtest_filter=Draw.*:Play.*:Robust.ChangesItsLook --gtest_brief=1)
+    --gtest_filter=CanvasEditing.*:InteractivePlayback.*:Robustness.SwitchesToTheDarkThemeAndBack
+    --gtest_brief=1)
   set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" TIMEOUT 900 COST 200)
   # These play in true time or simulate much, so not with sanitizers; the last measures time.
-  set_tests_properties(gui.Running gui.Look gui.Meeting gui.Planning gui.Teaching PROPERTIES LABELS "gui;clock" COST 100)
+  set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
+    gui.LessonUi PROPERTIES LABELS "gui;clock" COST 100)
   set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE COST 400)
 
-  nines_test(report_tests LABEL reports SOURCES gui/report_test.cpp)
+  nines_test(report_tests LABEL reports SOURCES gui/charts/report_test.cpp)
   add_dependencies(report_tests nines nines-figures)
 
   if(NINES_BENCHMARKS)
@@ -223,6 +261,6 @@ if(NINES_GUI)
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   endif()
   # Takes the pictures of the documentation: see docs/pictures/shots.sh.
-  add_executable(nines_shots gui/shots.cpp)
-  target_link_libraries(nines_shots PRIVATE nines_driver)
+  add_executable(nines_screenshots gui/screenshots.cpp)
+  target_link_libraries(nines_screenshots PRIVATE nines_driver)
 endif()

@@ -1,4 +1,4 @@
-// Files that tests read and write, and tests that are named after them.
+// Test helpers for files: reading, listing YAML test cases, and temporary directories.
 #pragma once
 
 #include <algorithm>
@@ -14,12 +14,12 @@
 
 namespace nines::test {
 
-inline std::string content(const std::filesystem::path& path) {
+inline std::string file_contents(const std::filesystem::path& path) {
   std::ifstream file(path, std::ios::binary);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// The YAML files of a folder without their ending, sorted; one with `_` belongs to others.
+/// Returns the sorted stems of the YAML files in `folder`, except support files named `_*`.
 inline std::vector<std::string> yaml_files(const std::filesystem::path& folder) {
   std::vector<std::string> names;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
@@ -30,26 +30,26 @@ inline std::vector<std::string> yaml_files(const std::filesystem::path& folder) 
   return names;
 }
 
-/// The test for "cold-spare" is called "cold_spare".
-inline std::string test_name(const testing::TestParamInfo<std::string>& test) {
-  std::string name = test.param;
+/// Returns a valid name for a parameterized test: "cold-spare" becomes "cold_spare".
+inline std::string test_name(const testing::TestParamInfo<std::string>& param_info) {
+  std::string name = param_info.param;
   std::replace(name.begin(), name.end(), '-', '_');
   return name;
 }
 
-/// A folder of its own for each test, gone at its end.
-class Folder {
+/// A unique temporary directory. The destructor removes it with all its contents.
+class TempDir {
  public:
-  Folder() {
+  TempDir() {
     std::string name = (std::filesystem::path(testing::TempDir()) / "nines-test-XXXXXX").string();
     path_ = mkdtemp(name.data());
   }
-  ~Folder() {
+  ~TempDir() {
     std::error_code error;
     std::filesystem::remove_all(path_, error);
   }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
+  TempDir(const TempDir&) = delete;
+  TempDir& operator=(const TempDir&) = delete;
   std::string operator/(const std::string& name) const { return (path_ / name).string(); }
   const std::filesystem::path& path() const { return path_; }
 

@@ -1,4 +1,4 @@
-// The two-sample test of Kolmogorov and Smirnov.
+// Test helper: the two-sample Kolmogorov-Smirnov (KS) test.
 #pragma once
 
 #include <algorithm>
@@ -8,33 +8,34 @@
 
 namespace nines::test {
 
-/// The most by which the distribution of `a` is above that of `b`.
-inline double ks_above(std::vector<double> a, std::vector<double> b) {
+/// Returns the one-sided KS statistic: the maximum of F_a(x) - F_b(x), for empirical CDFs F.
+inline double ks_one_sided(std::vector<double> a, std::vector<double> b) {
   std::sort(a.begin(), a.end());
   std::sort(b.begin(), b.end());
-  double most = 0.0;
+  double max_difference = 0.0;
   std::size_t j = 0;
   for (std::size_t i = 0; i < a.size(); ++i) {
     while (j < b.size() && b[j] <= a[i]) ++j;
-    most = std::max(most, static_cast<double>(i + 1) / static_cast<double>(a.size()) -
-                              static_cast<double>(j) / static_cast<double>(b.size()));
+    max_difference =
+        std::max(max_difference, static_cast<double>(i + 1) / static_cast<double>(a.size()) -
+                                     static_cast<double>(j) / static_cast<double>(b.size()));
   }
-  return most;
+  return max_difference;
 }
 
-/// The largest distance between the two empirical distributions, where values that differ by less
-/// than `slack` need not differ.
+/// Returns the two-sided KS statistic: the largest distance between the two empirical CDFs.
+/// Differences between sample values of less than `tolerance` are ignored.
 inline double ks_distance(const std::vector<double>& a, const std::vector<double>& b,
-                          double slack = 0.0) {
-  std::vector<double> below = b;
-  std::vector<double> above = b;
-  for (double& value : below) value -= slack;
-  for (double& value : above) value += slack;
-  return std::max(ks_above(a, below), ks_above(above, a));
+                          double tolerance = 0.0) {
+  std::vector<double> shifted_down = b;
+  std::vector<double> shifted_up = b;
+  for (double& value : shifted_down) value -= tolerance;
+  for (double& value : shifted_up) value += tolerance;
+  return std::max(ks_one_sided(a, shifted_down), ks_one_sided(shifted_up, a));
 }
 
-/// The distance above which samples of one law are found with that probability (Smirnov's limit:
-/// sqrt(-ln(p / 2) / 2) times sqrt((n + m) / (n m))).
+/// Returns the KS distance that samples of sizes n and m from one distribution exceed with
+/// probability p. Uses Smirnov's limit: sqrt(-ln(p / 2) / 2) * sqrt((n + m) / (n m)).
 inline double ks_critical(std::size_t n, std::size_t m, double p) {
   const auto a = static_cast<double>(n);
   const auto b = static_cast<double>(m);

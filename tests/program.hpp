@@ -1,4 +1,4 @@
-// The program `nines` as a test starts it: what it prints, its exit code, and how soon it stops.
+// Test helpers that run the `nines` program and capture its output, exit code and time to stop.
 #pragma once
 
 #include <cstdio>
@@ -14,50 +14,53 @@
 #include <gtest/gtest.h>
 
 #include "tests/files.hpp"
-#include "tests/places.hpp"
+#include "tests/paths.hpp"
 
 namespace nines::test {
 
-struct Result {
+struct CommandResult {
   int code = -1;
   std::string out;
   std::string err;
 };
 
-inline Result nines(const std::string& arguments) {
-  static int number = 0;
+inline CommandResult nines(const std::string& arguments) {
+  static int call_count = 0;
   const std::filesystem::path base =
       std::filesystem::path(testing::TempDir()) /
-      ("nines-cli-" + std::to_string(getpid()) + "-" + std::to_string(++number));
+      ("nines-cli-" + std::to_string(getpid()) + "-" + std::to_string(++call_count));
   const std::string out = base.string() + ".out", err = base.string() + ".err";
   const int status = std::system(
       (nines_program() + " " + arguments + " >" + out + " 2>" + err + " </dev/null").c_str());
-  Result result{WIFEXITED(status) ? WEXITSTATUS(status) : -1, content(out), content(err)};
+  CommandResult result{WIFEXITED(status) ? WEXITSTATUS(status) : -1, file_contents(out),
+                       file_contents(err)};
   std::filesystem::remove(out);
   std::filesystem::remove(err);
   return result;
 }
 
-inline std::filesystem::path file_with(const std::string& name, const std::string& text) {
+inline std::filesystem::path write_temp_file(const std::string& name, const std::string& text) {
   std::filesystem::path path =
       std::filesystem::path(testing::TempDir()) / (std::to_string(getpid()) + "-" + name);
   std::ofstream(path) << text;
   return path;
 }
 
-/// How long a command goes on after it was asked to stop, and its exit code.
-inline std::pair<double, int> stopped(const std::string& arguments, const std::string& signals,
-                                      const std::string& out = "/dev/null", double after_s = 0.5) {
-  const std::string script = nines_program() + " " + arguments + " >" + out +
-                             " 2>/dev/null & p=$!; sleep " + std::to_string(after_s) +
-                             "; b=$(date +%s%N); " + signals +
+/// Signals `nines` via `kill_commands` ($p: its pid). Returns {seconds until it exits, exit code}.
+inline std::pair<double, int> time_to_stop(const std::string& arguments,
+                                           const std::string& kill_commands,
+                                           const std::string& stdout_path = "/dev/null",
+                                           double delay_s = 0.5) {
+  const std::string script = nines_program() + " " + arguments + " >" + stdout_path +
+                             " 2>/dev/null & p=$!; sleep " + std::to_string(delay_s) +
+                             "; b=$(date +%s%N); " + kill_commands +
                              " wait $p; c=$?; e=$(date +%s%N); echo $(((e - b) / 1000000)) $c";
   std::FILE* pipe = popen(("bash -c '" + script + "'").c_str(), "r");
-  int ms = 0;
-  int code = -1;
-  EXPECT_EQ(std::fscanf(pipe, "%d %d", &ms, &code), 2);
+  int elapsed_ms = 0;
+  int exit_code = -1;
+  EXPECT_EQ(std::fscanf(pipe, "%d %d", &elapsed_ms, &exit_code), 2);
   pclose(pipe);
-  return {1e-3 * ms, code};
+  return {1e-3 * elapsed_ms, exit_code};
 }
 
 }  // namespace nines::test

@@ -1,4 +1,4 @@
-// Bytes: numbers on their way to another process or a file, the same on every machine.
+// Portable binary serialisation, for data sent to another process or written to a file.
 #pragma once
 
 #include <bit>
@@ -9,83 +9,81 @@
 
 namespace nines {
 
-/// Writes numbers one after the other: whole ones in as few bytes as they need, seven bits in each,
-/// the lowest first; doubles in eight and floats in four, the lowest first; texts after their
-/// length.
+/// Appends values to a byte string: integers as varints (LEB128), doubles and floats as 8 and 4
+/// little-endian bytes, strings as a length followed by the raw bytes.
 class ByteWriter {
  public:
-  void count(std::uint64_t value) {
+  void write_varint(std::uint64_t value) {
     while (value >= 0x80) {
       bytes_ += static_cast<char>(value | 0x80);
       value >>= 7U;
     }
     bytes_ += static_cast<char>(value);
   }
-  void number(double value) {
+  void write_double(double value) {
     const auto bits = std::bit_cast<std::uint64_t>(value);
     for (unsigned shift = 0; shift < 64; shift += 8) bytes_ += static_cast<char>(bits >> shift);
   }
-  void small_number(float value) {
+  void write_float(float value) {
     const auto bits = std::bit_cast<std::uint32_t>(value);
     for (unsigned shift = 0; shift < 32; shift += 8) bytes_ += static_cast<char>(bits >> shift);
   }
-  /// Its length, then its bytes, whatever they are.
-  void text(std::string_view value) {
-    count(value.size());
+  void write_string(std::string_view value) {
+    write_varint(value.size());
     bytes_ += value;
   }
-  std::string take() { return std::move(bytes_); }
+  std::string take_bytes() { return std::move(bytes_); }
 
  private:
   std::string bytes_;
 };
 
-/// Reads them again. Throws std::runtime_error where there are too few or they make no sense.
+/// Reads what `ByteWriter` wrote. Throws std::runtime_error if the data is truncated or corrupt.
 class ByteReader {
  public:
   explicit ByteReader(std::string_view bytes) : bytes_(bytes) {}
-  std::uint64_t count() {
+  std::uint64_t read_varint() {
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 64; shift += 7) {
-      const std::uint64_t byte = next();
+      const std::uint64_t byte = read_byte();
       value |= (byte & 0x7F) << shift;
       if ((byte & 0x80) == 0) return value;
     }
-    fail();
+    throw_corrupt();
   }
-  /// A count of things of which each takes at least a byte: no more than there can be.
-  std::size_t size() {
-    const std::uint64_t value = count();
-    if (value > bytes_.size()) fail();
+  /// Reads an item count. Throws if it exceeds the bytes left, since each item takes at least one.
+  std::size_t read_length() {
+    const std::uint64_t value = read_varint();
+    if (value > bytes_.size()) throw_corrupt();
     return static_cast<std::size_t>(value);
   }
-  double number() {
+  double read_double() {
     std::uint64_t bits = 0;
-    for (unsigned shift = 0; shift < 64; shift += 8) bits |= std::uint64_t{next()} << shift;
+    for (unsigned shift = 0; shift < 64; shift += 8) bits |= std::uint64_t{read_byte()} << shift;
     return std::bit_cast<double>(bits);
   }
-  float small_number() {
+  float read_float() {
     std::uint32_t bits = 0;
-    for (unsigned shift = 0; shift < 32; shift += 8) bits |= std::uint32_t{next()} << shift;
+    for (unsigned shift = 0; shift < 32; shift += 8) bits |= std::uint32_t{read_byte()} << shift;
     return std::bit_cast<float>(bits);
   }
-  std::string text() {
-    const std::size_t length = size();
+  std::string read_string() {
+    const std::size_t length = read_length();
     std::string value(bytes_.substr(0, length));
     bytes_.remove_prefix(length);
     return value;
   }
   bool at_end() const { return bytes_.empty(); }
-  void end() const {
-    if (!bytes_.empty()) fail();
+  void expect_end() const {
+    if (!bytes_.empty()) throw_corrupt();
   }
-  [[noreturn]] static void fail() {
+  [[noreturn]] static void throw_corrupt() {
     throw std::runtime_error("the bytes of a summary are damaged");
   }
 
  private:
-  std::uint8_t next() {
-    if (bytes_.empty()) fail();
+  std::uint8_t read_byte() {
+    if (bytes_.empty()) throw_corrupt();
     const auto byte = static_cast<std::uint8_t>(bytes_.front());
     bytes_.remove_prefix(1);
     return byte;

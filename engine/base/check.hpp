@@ -1,4 +1,4 @@
-// CHECK: assertions for programmer errors. Always on; prints what it was given and aborts.
+// CHECK: an assertion for programmer errors. Always enabled; prints its message and aborts.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ namespace nines {
 
 }  // namespace nines
 
-/// CHECK(condition, "what was expected, with {} values", value…)
+/// Usage: CHECK(condition, "fmt format string {}", arguments...)
 #define CHECK(condition, ...)                                                            \
   do {                                                                                   \
     if (!(condition)) [[unlikely]] {                                                     \

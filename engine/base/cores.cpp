@@ -15,12 +15,12 @@
 namespace nines {
 namespace {
 
-double quota_at(const std::string& folder) {
+double read_core_quota(const std::string& folder) {
   double quota_us = 0.0;
   double period_us = 0.0;
-  std::ifstream both(folder + "/cpu.max");  // "max 100000" without a quota
-  if (!(both >> quota_us >> period_us)) {
-    std::ifstream quota(folder + "/cpu.cfs_quota_us");  // -1 without a quota
+  std::ifstream cpu_max(folder + "/cpu.max");  // cgroup v2; "max 100000" means no quota
+  if (!(cpu_max >> quota_us >> period_us)) {
+    std::ifstream quota(folder + "/cpu.cfs_quota_us");  // cgroup v1; -1 means no quota
     std::ifstream period(folder + "/cpu.cfs_period_us");
     quota >> quota_us;
     period >> period_us;
@@ -29,15 +29,15 @@ double quota_at(const std::string& folder) {
                                        : std::numeric_limits<double>::infinity();
 }
 
-/// Cores that the scheduler may put this process on.
-unsigned cores_of_affinity() {
+/// Returns the number of cores that the scheduler may run this process on.
+unsigned affinity_core_count() {
 #ifdef __linux__
   // std::thread::hardware_concurrency() counts all cores of the machine in some C libraries.
-  constexpr std::size_t kMostCores = 8192;
-  cpu_set_t* const set = CPU_ALLOC(kMostCores);
-  const std::size_t bytes = CPU_ALLOC_SIZE(kMostCores);
-  const bool known = set != nullptr && sched_getaffinity(0, bytes, set) == 0;
-  const int count = known ? CPU_COUNT_S(bytes, set) : 0;
+  constexpr std::size_t kMaxCores = 8192;
+  cpu_set_t* const set = CPU_ALLOC(kMaxCores);
+  const std::size_t bytes = CPU_ALLOC_SIZE(kMaxCores);
+  const bool has_mask = set != nullptr && sched_getaffinity(0, bytes, set) == 0;
+  const int count = has_mask ? CPU_COUNT_S(bytes, set) : 0;
   CPU_FREE(set);
   if (count > 0) return static_cast<unsigned>(count);
 #endif
@@ -46,31 +46,33 @@ unsigned cores_of_affinity() {
 
 }  // namespace
 
-double core_quota(const std::string& groups, const std::string& mount) {
-  double least = std::numeric_limits<double>::infinity();
-  std::istringstream lines(groups);
+double cgroup_core_quota(const std::string& cgroups, const std::string& mount_point) {
+  double min_quota = std::numeric_limits<double>::infinity();
+  std::istringstream lines(cgroups);
   for (std::string line; std::getline(lines, line);) {  // "4:cpu,cpuacct:/a/b", or "0::/a/b"
-    const std::size_t first = line.find(':');
-    const std::size_t second = line.find(':', first + 1);
-    if (first == std::string::npos || second == std::string::npos) continue;
-    const std::string controllers = line.substr(first + 1, second - first - 1);
+    const std::size_t first_colon = line.find(':');
+    const std::size_t second_colon = line.find(':', first_colon + 1);
+    if (first_colon == std::string::npos || second_colon == std::string::npos) continue;
+    const std::string controllers = line.substr(first_colon + 1, second_colon - first_colon - 1);
     if (!controllers.empty() && ("," + controllers + ",").find(",cpu,") == std::string::npos) {
       continue;
     }
-    // In a container the path may be that of the host: then only its end, the mount, is there.
-    for (std::string path = line.substr(second + 1);; path.resize(path.rfind('/'))) {
-      least = std::min(least, quota_at(mount + "/" + controllers + path));
+    std::string hierarchy = mount_point + "/";
+    hierarchy += controllers;
+    // Walk up to the root. In a container the path may be the host's, and only the root exists.
+    for (std::string path = line.substr(second_colon + 1);; path.resize(path.rfind('/'))) {
+      min_quota = std::min(min_quota, read_core_quota(hierarchy + path));
       if (path.find('/') == std::string::npos) break;
     }
   }
-  return least;
+  return min_quota;
 }
 
 unsigned usable_cores() {
   std::ifstream file("/proc/self/cgroup");
-  const std::string groups{std::istreambuf_iterator<char>(file), {}};
-  const double quota = std::ceil(core_quota(groups, "/sys/fs/cgroup"));
-  const unsigned cores = cores_of_affinity();
+  const std::string cgroups{std::istreambuf_iterator<char>(file), {}};
+  const double quota = std::ceil(cgroup_core_quota(cgroups, "/sys/fs/cgroup"));
+  const unsigned cores = affinity_core_count();
   return quota < cores ? std::max(1U, static_cast<unsigned>(quota)) : cores;
 }
 

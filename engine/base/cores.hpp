@@ -5,14 +5,13 @@
 
 namespace nines {
 
-/// At least 1. Counts the cores that the process may run on (taskset, cpusets, batch systems), but
-/// no more than the quota of its control group (containers) allows, rounded up.
+/// Returns the number of cores in the process's affinity mask (taskset, cpusets, batch systems),
+/// capped by its cgroup quota (containers) rounded up. At least 1.
 unsigned usable_cores();
 
-/// The quota of a control group in cores, the smallest of it and all groups above it; infinite if
-/// there is none. `groups`: the text of /proc/self/cgroup. `mount`: /sys/fs/cgroup.
-/// Source: cgroups(7); Linux kernel, "Control Group v2" (cpu.max) and "CFS Bandwidth Control"
-/// (cpu.cfs_quota_us).
-double core_quota(const std::string& groups, const std::string& mount);
+/// Returns the smallest CPU quota, in cores, of a cgroup and its ancestors; infinity if none is
+/// set. `cgroups` is the text of /proc/self/cgroup, and `mount_point` is normally /sys/fs/cgroup.
+/// Sources: cgroups(7); Linux kernel docs, "Control Group v2" and "CFS Bandwidth Control".
+double cgroup_core_quota(const std::string& cgroups, const std::string& mount_point);
 
 }  // namespace nines

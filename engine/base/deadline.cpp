@@ -7,16 +7,16 @@ namespace nines {
 Deadline::Deadline(const std::atomic<bool>* interrupted, std::optional<double> limit_s)
     : interrupted_(interrupted) {
   using Clock = std::chrono::steady_clock;
-  constexpr double kLongest_s = 1e9;  // the clock counts nanoseconds in 64 bits
+  constexpr double kMaxLimit_s = 1e9;  // avoids overflowing the clock's 64-bit nanoseconds
   if (limit_s) {
-    until_ = Clock::now() + std::chrono::duration_cast<Clock::duration>(
-                                std::chrono::duration<double>(std::min(*limit_s, kLongest_s)));
+    expiry_ = Clock::now() + std::chrono::duration_cast<Clock::duration>(
+                                 std::chrono::duration<double>(std::min(*limit_s, kMaxLimit_s)));
   }
-  watch_ = std::thread([this] {
+  poll_thread_ = std::thread([this] {
     std::unique_lock lock(mutex_);
-    while (!cancelled_ &&
-           !wake_.wait_for(lock, std::chrono::milliseconds(10), [this] { return finished_; })) {
-      look();
+    while (!cancelled_ && !finished_cv_.wait_for(lock, std::chrono::milliseconds(10),
+                                                 [this] { return finished_; })) {
+      poll();
     }
   });
 }
@@ -26,19 +26,19 @@ Deadline::~Deadline() {
     const std::lock_guard lock(mutex_);
     finished_ = true;
   }
-  wake_.notify_one();
-  watch_.join();
+  finished_cv_.notify_one();
+  poll_thread_.join();
 }
 
-void Deadline::look() {
-  Struck now = Struck::no;
+void Deadline::poll() {
+  Reason cause = Reason::none;
   if (interrupted_ != nullptr && interrupted_->load()) {
-    now = Struck::interrupt;
-  } else if (until_ && std::chrono::steady_clock::now() >= *until_) {
-    now = Struck::time;
+    cause = Reason::interrupt;
+  } else if (expiry_ && std::chrono::steady_clock::now() >= *expiry_) {
+    cause = Reason::time_limit;
   }
-  if (now == Struck::no || cancelled_) return;
-  struck_ = now;
+  if (cause == Reason::none || cancelled_) return;
+  reason_ = cause;
   cancelled_ = true;
 }
 

@@ -1,4 +1,4 @@
-// When long work must stop: somebody asks for it, or its time is over.
+// Deadline: cancels long-running work on an interrupt or at a time limit.
 #pragma once
 
 #include <atomic>
@@ -11,33 +11,33 @@
 
 namespace nines {
 
-/// Cancels long work that looks at a flag: when somebody has asked to stop, or when time is over.
+/// Polls both conditions every 10 ms on its own thread, and sets the `cancelled()` flag.
 class Deadline {
  public:
-  enum class Struck : std::uint8_t { no, time, interrupt };
+  enum class Reason : std::uint8_t { none, time_limit, interrupt };
 
-  /// Both may be missing.
+  /// `interrupted` may be null, and `limit_s` may be empty.
   Deadline(const std::atomic<bool>* interrupted, std::optional<double> limit_s);
   ~Deadline();
   Deadline(const Deadline&) = delete;
   Deadline& operator=(const Deadline&) = delete;
 
   const std::atomic<bool>& cancelled() const { return cancelled_; }
-  /// Cancels for a reason of the caller's own.
+  /// Sets the `cancelled()` flag without changing `reason()`.
   void cancel() { cancelled_ = true; }
-  Struck struck() const { return struck_; }
+  Reason reason() const { return reason_; }
 
  private:
-  void look();
+  void poll();
 
   const std::atomic<bool>* interrupted_;
-  std::optional<std::chrono::steady_clock::time_point> until_;
+  std::optional<std::chrono::steady_clock::time_point> expiry_;
   std::atomic<bool> cancelled_ = false;
-  std::atomic<Struck> struck_ = Struck::no;
+  std::atomic<Reason> reason_ = Reason::none;
   std::mutex mutex_;
-  std::condition_variable wake_;
+  std::condition_variable finished_cv_;
   bool finished_ = false;
-  std::thread watch_;
+  std::thread poll_thread_;
 };
 
 }  // namespace nines

@@ -1,4 +1,6 @@
-// Strong indices into the tables of a model: a ModeId cannot be passed where a GateId is meant.
+// Typed indices into a model's tables, so that a ModeId cannot be passed as a CellId.
+//
+// This folder holds small, independent utilities that every layer uses.
 #pragma once
 
 #include <cstddef>
@@ -8,22 +10,23 @@
 
 namespace nines {
 
-enum class LawId : std::uint32_t {};
-enum class ModeId : std::uint32_t {};       ///< one failure mode; its slot has the same number
-enum class ComponentId : std::uint32_t {};  ///< a thing that is up or down
-enum class SlotId : std::uint32_t {};       ///< a place in the calendar
-enum class SignalId : std::uint32_t {};     ///< a boolean of the model
-enum class CellId : std::uint32_t {};       ///< a small integer of the discrete state
+enum class DistributionId : std::uint32_t {};
+enum class ModeId : std::uint32_t {};  ///< a failure mode; its slot has the same index
+enum class ComponentId : std::uint32_t {};
+enum class SlotId : std::uint32_t {};  ///< the pending event of a mode, restart or timer
+enum class SignalId : std::uint32_t {};
+enum class CellId : std::uint32_t {};
 enum class FluidId : std::uint32_t {};
 enum class EvaluationId : std::uint32_t {};
 enum class MeasureId : std::uint32_t {};
 enum class ReactionId : std::uint32_t {};
-enum class TimerId : std::uint32_t {};  ///< a timer of a reaction; its slot follows those of modes
+enum class TimerId : std::uint32_t {};
 
 template <class Id>
 requires std::is_enum_v<Id>
 constexpr std::size_t index(Id id) { return static_cast<std::size_t>(id); }
 
+/// The null value of an id type, written `kNone<TimerId>`.
 template <class Id>
 requires std::is_enum_v<Id>
 inline constexpr Id kNone{std::numeric_limits<std::uint32_t>::max()};

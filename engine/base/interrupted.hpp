@@ -1,4 +1,4 @@
-// Long work that was asked to stop.
+// The exception that aborts long-running work on request, such as Ctrl-C.
 #pragma once
 
 #include <atomic>
@@ -11,9 +11,9 @@ class Interrupted : public std::runtime_error {
   Interrupted() : std::runtime_error("interrupted") {}
 };
 
-/// Throws Interrupted if somebody has asked to stop; `asked` may be null.
-inline void stop_if(const std::atomic<bool>* asked) {
-  if (asked != nullptr && *asked) throw Interrupted();
+/// Throws `Interrupted` if the flag is set. `interrupted` may be null.
+inline void throw_if_interrupted(const std::atomic<bool>* interrupted) {
+  if (interrupted != nullptr && *interrupted) throw Interrupted();
 }
 
 }  // namespace nines

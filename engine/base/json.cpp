@@ -11,7 +11,7 @@
 namespace nines {
 namespace {
 
-Json from_library(const nlohmann::ordered_json& value) {
+Json from_nlohmann(const nlohmann::ordered_json& value) {
   switch (value.type()) {
     case nlohmann::json::value_t::boolean:
       return value.get<bool>();
@@ -25,12 +25,12 @@ Json from_library(const nlohmann::ordered_json& value) {
       return value.get<std::string>();
     case nlohmann::json::value_t::array: {
       Json array = Json::array();
-      for (const auto& element : value) array.push_back(from_library(element));
+      for (const auto& element : value) array.push_back(from_nlohmann(element));
       return array;
     }
     case nlohmann::json::value_t::object: {
       Json object = Json::object();
-      for (const auto& [name, member] : value.items()) object[name] = from_library(member);
+      for (const auto& [name, member] : value.items()) object[name] = from_nlohmann(member);
       return object;
     }
     default:
@@ -40,21 +40,22 @@ Json from_library(const nlohmann::ordered_json& value) {
 
 }  // namespace
 
-Json::Json(const std::vector<std::string>& texts) : value_(Array(texts.begin(), texts.end())) {}
+Json::Json(const std::vector<std::string>& strings)
+    : value_(Array(strings.begin(), strings.end())) {}
 
 Json::Json(std::initializer_list<Json> elements) {
-  const bool pairs = std::all_of(elements.begin(), elements.end(), [](const Json& element) {
+  const bool all_pairs = std::all_of(elements.begin(), elements.end(), [](const Json& element) {
     const auto* pair = std::get_if<Array>(&element.value_);
     return pair != nullptr && pair->size() == 2 &&
            std::holds_alternative<std::string>(pair->front().value_);
   });
-  if (!pairs) {
+  if (!all_pairs) {
     value_ = Array(elements);
     return;
   }
   value_ = Object();
   for (const Json& element : elements)
-    (*this)[element.elements()[0].text()] = element.elements()[1];
+    (*this)[element.elements()[0].as_string()] = element.elements()[1];
 }
 
 Json Json::array(std::initializer_list<Json> elements) {
@@ -69,11 +70,13 @@ Json Json::object() {
   return out;
 }
 
-Json Json::finite(double value) { return std::isfinite(value) ? Json(value) : Json(nullptr); }
+Json Json::finite_or_null(double value) {
+  return std::isfinite(value) ? Json(value) : Json(nullptr);
+}
 
 Json Json::parse(const std::string& text) {
   try {
-    return from_library(nlohmann::ordered_json::parse(text));
+    return from_nlohmann(nlohmann::ordered_json::parse(text));
   } catch (const nlohmann::json::exception& error) {
     throw std::runtime_error(error.what());
   }
@@ -88,14 +91,14 @@ bool Json::empty() const {
 const Json* Json::find(std::string_view name) const {
   const auto* object = std::get_if<Object>(&value_);
   if (object == nullptr) return nullptr;
-  const auto at = std::find_if(object->begin(), object->end(),
+  const auto it = std::find_if(object->begin(), object->end(),
                                [&](const auto& member) { return member.first == name; });
-  return at == object->end() ? nullptr : &at->second;
+  return it == object->end() ? nullptr : &it->second;
 }
 
 Json& Json::operator[](std::string_view name) {
   if (is_null()) value_ = Object();
-  if (const Json* there = find(name)) return const_cast<Json&>(*there);
+  if (const Json* existing = find(name)) return const_cast<Json&>(*existing);
   return members().emplace_back(name, Json()).second;
 }
 
@@ -130,15 +133,17 @@ const Json::Array& Json::elements() const {
   return *std::get_if<Array>(&value_);
 }
 
-double Json::number() const {
-  if (const auto* whole = std::get_if<std::int64_t>(&value_)) return static_cast<double>(*whole);
-  if (const auto* count = std::get_if<std::uint64_t>(&value_)) return static_cast<double>(*count);
+double Json::as_number() const {
+  if (const auto* signed_value = std::get_if<std::int64_t>(&value_))
+    return static_cast<double>(*signed_value);
+  if (const auto* unsigned_value = std::get_if<std::uint64_t>(&value_))
+    return static_cast<double>(*unsigned_value);
   const auto* number = std::get_if<double>(&value_);
   CHECK(number != nullptr, "not a number: {}", dump());
   return *number;
 }
 
-const std::string& Json::text() const {
+const std::string& Json::as_string() const {
   const auto* text = std::get_if<std::string>(&value_);
   CHECK(text != nullptr, "not a text: {}", dump());
   return *text;
@@ -156,14 +161,14 @@ void Json::write(std::string& out, int indent, std::size_t depth) const {
     out += '\n';
     out.append(level * static_cast<std::size_t>(indent), ' ');
   };
-  const auto write_all = [&](char open, const auto& all, char close, const auto& write_one) {
+  const auto write_all = [&](char open, const auto& items, char close, const auto& write_one) {
     out += open;
-    for (std::size_t i = 0; i < all.size(); ++i) {
+    for (std::size_t i = 0; i < items.size(); ++i) {
       if (i > 0) out += ',';
       new_line(depth + 1);
-      write_one(all[i]);
+      write_one(items[i]);
     }
-    if (!all.empty()) new_line(depth);
+    if (!items.empty()) new_line(depth);
     out += close;
   };
   if (const auto* array = std::get_if<Array>(&value_)) {

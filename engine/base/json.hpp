@@ -1,4 +1,4 @@
-// JSON as nines writes it and reads it back. Members keep the order in which they were added.
+// A JSON value for reading and writing. Object members keep their insertion order.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,9 @@
 
 namespace nines {
 
-/// A JSON value. Braces build one as in JSON itself: {{"value", 0.5}, {"low", nullptr}} is an
-/// object, since each element is a pair that begins with a text; {1, 2} is an array. The library
-/// behind it, whose header takes seconds to compile, is included in json.cpp alone.
+/// A JSON value. A braced list of pairs that start with a string, {{"value", 0.5}, {"low", 0}}, is
+/// an object; any other list, such as {1, 2}, is an array. Wraps nlohmann::json, whose header takes
+/// seconds to compile and is therefore included only in json.cpp.
 class Json {
  public:
   using Array = std::vector<Json>;
@@ -31,42 +31,42 @@ class Json {
   Json(const char* text) : value_(std::string(text)) {}
   Json(std::string_view text) : value_(std::string(text)) {}
   Json(std::string text) : value_(std::move(text)) {}
-  Json(const std::vector<std::string>& texts);
+  Json(const std::vector<std::string>& strings);
   Json(std::initializer_list<Json> elements);
 
   static Json array(std::initializer_list<Json> elements = {});
   static Json object();
-  /// The number, or null if it is infinite or none: JSON has no word for those.
-  static Json finite(double value);
-  /// Throws std::runtime_error if the text is no JSON.
+  /// Returns `value`, or null if it is infinite or NaN, which JSON cannot represent.
+  static Json finite_or_null(double value);
+  /// Throws std::runtime_error if `text` is not valid JSON.
   static Json parse(const std::string& text);
 
   bool is_null() const { return std::holds_alternative<std::monostate>(value_); }
-  bool is_text() const { return std::holds_alternative<std::string>(value_); }
+  bool is_string() const { return std::holds_alternative<std::string>(value_); }
   bool is_number() const { return value_.index() >= 2 && value_.index() <= 4; }
   bool is_array() const { return std::holds_alternative<Array>(value_); }
   bool is_object() const { return std::holds_alternative<Object>(value_); }
-  /// No members, no elements, or null.
+  /// True for null, an empty array or an empty object.
   bool empty() const;
 
-  /// The member of that name, null and the last one if there was none. A null becomes an object.
+  /// Returns the member `name`, appending a null one if it is missing. Turns null into an object.
   Json& operator[](std::string_view name);
-  /// The member of that name; there must be one.
+  /// Returns the member `name`, which must exist.
   const Json& at(std::string_view name) const;
   bool contains(std::string_view name) const { return find(name) != nullptr; }
   void erase(std::string_view name);
   const Object& members() const;
   Object& members();
 
-  /// A null becomes an array.
+  /// Appends to an array. Turns null into an array.
   void push_back(Json element);
   const Array& elements() const;
   Array& elements() { return std::get<Array>(value_); }
 
-  double number() const;
-  const std::string& text() const;
+  double as_number() const;
+  const std::string& as_string() const;
 
-  /// In lines, each level `indent` further in; by default all in one line.
+  /// Serialises with `indent` spaces per level, or on one line if `indent` is negative.
   std::string dump(int indent = -1) const;
 
  private:

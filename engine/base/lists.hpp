@@ -1,4 +1,4 @@
-// Small questions about lists.
+// Helpers for searching, extending and joining lists.
 #pragma once
 
 #include <algorithm>
@@ -17,31 +17,31 @@ bool contains(const List& list, const Item& item) {
 }
 
 template <class Item>
-void add_once(std::vector<Item>& list, const Item& item) {
+void add_unique(std::vector<Item>& list, const Item& item) {
   if (!contains(list, item)) list.push_back(item);
 }
 
 template <class Item, class List>
-void append(std::vector<Item>& list, const List& more) {
-  list.insert(list.end(), std::begin(more), std::end(more));
+void append(std::vector<Item>& list, const List& items) {
+  list.insert(list.end(), std::begin(items), std::end(items));
 }
 
-/// The first `most` items, or all of a shorter list.
+/// Returns the first `max_count` items, or all of them if the list is shorter.
 template <class Item>
-std::span<const Item> first_of(const std::vector<Item>& list, std::size_t most) {
-  return {list.data(), std::min(list.size(), most)};
+std::span<const Item> first_n(const std::vector<Item>& list, std::size_t max_count) {
+  return {list.data(), std::min(list.size(), max_count)};
 }
 
-/// What `text_of` makes of each item, with `between` between two.
-template <class List, class Text = std::identity>
-std::string joined(const List& list, std::string_view between, Text text_of = {}) {
-  std::string all;
-  std::string_view before;
+/// Concatenates `to_text(item)` for all items, with `separator` between them.
+template <class List, class ToText = std::identity>
+std::string join(const List& list, std::string_view separator, ToText to_text = {}) {
+  std::string out;
+  std::string_view prefix;
   for (const auto& item : list) {
-    all.append(before).append(std::invoke(text_of, item));
-    before = between;
+    out.append(prefix).append(std::invoke(to_text, item));
+    prefix = separator;
   }
-  return all;
+  return out;
 }
 
 }  // namespace nines

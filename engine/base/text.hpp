@@ -1,36 +1,31 @@
-// Text files as people save them: in other encodings, with other ends of lines.
+// Text utilities: reading files in common encodings, and quoting for YAML and the shell.
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace nines {
 
-/// The same text as UTF-8 with ordinary blanks and line ends. It may come as UTF-16 with or without
-/// a byte order mark (PowerShell, Excel), with old Mac line ends, with no-break spaces from web
-/// pages, or with characters beyond 16 bits that a JSON writer has put down as two (`json.dump` in
-/// Python). What is no text stays as it is, for the reader to say so.
-std::string plain_text(std::string bytes);
+/// Converts text to plain UTF-8. Handles UTF-16 with or without a byte order mark (PowerShell,
+/// Excel), classic Mac line ends, no-break spaces from web pages, and escaped surrogate pairs
+/// (Python's `json.dump`). Invalid bytes are left for the parser to report.
+std::string normalize_text(std::string bytes);
 
-/// Appends a character by its number in Unicode.
-void append_utf8(std::string& out, std::uint32_t character);
+/// Returns `text` in double quotes, escaped for YAML and Graphviz.
+std::string double_quoted(std::string_view text);
 
-/// In double quotes, as YAML and Graphviz read them.
-std::string in_quotes(std::string_view text);
+/// Returns `text` as one POSIX shell word, in single quotes if necessary.
+std::string shell_quote(std::string_view text);
+/// Quotes a path for the shell. Prefixes "./" if the path would look like an option.
+std::string shell_quote_path(std::string_view path);
 
-/// Returns the text as one word of a POSIX shell: in single quotes if it needs them.
-std::string shell_word(std::string_view text);
-/// Returns a path as an argument of a command. A path that begins with "-" gets "./" before it.
-std::string shell_path(std::string_view path);
-
-/// A file, or what comes through a pipe; "-" is standard input.
+/// The normalised contents of a file or pipe.
 struct TextFile {
   std::string text;
-  std::size_t bytes = 0;  ///< more than `most`: then there is no text
+  std::size_t size_bytes = 0;  ///< if this exceeds `max_bytes`, `text` is empty
 };
-/// Throws std::runtime_error, with the path and the system's words, if it cannot be read.
-TextFile read_text_file(const std::string& path, std::size_t most);
+/// Reads `path` ("-" is stdin). Throws std::runtime_error with the path and the system's message.
+TextFile read_text_file(const std::string& path, std::size_t max_bytes);
 
 }  // namespace nines

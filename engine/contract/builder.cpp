@@ -15,77 +15,82 @@ namespace nines {
 namespace {
 
 template <class Id, class T>
-Id next(const std::vector<T>& table) {
+Id next_id(const std::vector<T>& table) {
   return Id(static_cast<std::uint32_t>(table.size()));
 }
 
-/// Lists by owner from (owner, item) pairs, in the order given.
+/// Groups (owner, item) pairs into one list per owner, keeping their order.
 template <class T>
-Lists<T> gather(std::size_t owners, const std::vector<std::pair<std::size_t, T>>& pairs) {
-  Lists<T> lists;
-  lists.begin.assign(owners + 1, 0);
-  for (const auto& pair : pairs) ++lists.begin[pair.first + 1];
-  for (std::size_t i = 0; i < owners; ++i) lists.begin[i + 1] += lists.begin[i];
-  lists.items.resize(pairs.size());
-  std::vector<std::uint32_t> cursor(lists.begin.begin(), lists.begin.end() - 1);
-  for (const auto& [owner, item] : pairs) lists.items[cursor[owner]++] = item;
-  return lists;
+JaggedArray<T> group_by_owner(std::size_t owner_count,
+                              const std::vector<std::pair<std::size_t, T>>& pairs) {
+  JaggedArray<T> result;
+  result.offsets.assign(owner_count + 1, 0);
+  for (const auto& pair : pairs) ++result.offsets[pair.first + 1];
+  for (std::size_t i = 0; i < owner_count; ++i) result.offsets[i + 1] += result.offsets[i];
+  result.items.resize(pairs.size());
+  std::vector<std::uint32_t> cursor(result.offsets.begin(), result.offsets.end() - 1);
+  for (const auto& [owner, item] : pairs) result.items[cursor[owner]++] = item;
+  return result;
 }
 
 }  // namespace
 
-LawId ModelBuilder::law(LawPtr law) {
-  CHECK(law != nullptr, "a null law");
-  const auto id = next<LawId>(model_.laws);
-  if (filter_) law = filter_(std::move(law));
-  model_.laws.push_back(std::move(law));
+DistributionId ModelBuilder::add_distribution(DistributionPtr distribution) {
+  CHECK(distribution != nullptr, "a null law");
+  const auto id = next_id<DistributionId>(model_.distributions);
+  if (distribution_filter_) distribution = distribution_filter_(std::move(distribution));
+  model_.distributions.push_back(std::move(distribution));
   return id;
 }
 
-void ModelBuilder::attend(LawId law, ReactionId by) {
-  model_.attendants.resize(model_.laws.size(), kNone<ReactionId>);
-  model_.attendants[index(law)] = by;
+void ModelBuilder::set_dispatcher(DistributionId distribution, ReactionId dispatcher) {
+  model_.dispatchers.resize(model_.distributions.size(), kNone<ReactionId>);
+  model_.dispatchers[index(distribution)] = dispatcher;
 }
 
-SignalId ModelBuilder::signal(Signal::Kind kind, std::size_t row, std::string name,
-                              std::size_t item) {
-  const auto id = next<SignalId>(model_.signals);
-  model_.signals.push_back({kind, static_cast<std::uint32_t>(row), static_cast<std::uint32_t>(item),
-                            false, std::move(name)});
+SignalId ModelBuilder::add_signal(Signal::Kind kind, std::size_t source_index, std::string name,
+                                  std::size_t sub_index) {
+  const auto id = next_id<SignalId>(model_.signals);
+  model_.signals.push_back({kind, static_cast<std::uint32_t>(source_index),
+                            static_cast<std::uint32_t>(sub_index), false, std::move(name)});
   return id;
 }
 
-ComponentId ModelBuilder::component(std::string name, std::vector<ModeSpec> modes, LawPtr restart) {
-  const auto id = next<ComponentId>(model_.components);
+ComponentId ModelBuilder::add_component(std::string name, std::vector<ModeSpec> modes,
+                                        DistributionPtr restart_time) {
+  const auto id = next_id<ComponentId>(model_.components);
   Component component;
   component.first_mode = static_cast<std::uint32_t>(model_.modes.size());
   component.mode_count = static_cast<std::uint32_t>(modes.size());
-  component.signal = signal(Signal::Kind::component, model_.components.size(), name);
+  component.signal = add_signal(Signal::Kind::component, model_.components.size(), name);
   for (ModeSpec& spec : modes) {
     Mode mode;
     mode.name = name + "/" + spec.name;
-    mode.origin = origin(spec.origin.empty() ? spec.name : spec.origin);
-    mode.stream = stable_hash(mode.name);
-    mode.life = law(std::move(spec.life));
-    mode.repair = law(std::move(spec.repair));
+    mode.cause_category =
+        add_cause_category(spec.cause_category.empty() ? spec.name : spec.cause_category);
+    mode.random_stream = stable_hash(mode.name);
+    mode.lifetime = add_distribution(std::move(spec.lifetime));
+    mode.repair_time = add_distribution(std::move(spec.repair_time));
     mode.component = id;
     mode.effect = spec.effect;
     mode.repair_start = spec.repair_start;
-    mode.age_s = spec.age_s;
-    mode.is_cause = spec.is_cause;
+    mode.initial_age_s = spec.initial_age_s;
+    mode.is_root_cause = spec.is_root_cause;
     mode.keeps_age = spec.keeps_age;
     model_.modes.push_back(std::move(mode));
   }
-  if (restart) {
-    component.restart = law(std::move(restart));
-    model_.restarts.push_back(id);
+  if (restart_time) {
+    component.restart_time = add_distribution(std::move(restart_time));
+    model_.restartable_components.push_back(id);
   }
   component.name = std::move(name);
   model_.components.push_back(std::move(component));
   return id;
 }
 
-SignalId ModelBuilder::up(ComponentId id) const { return model_.components[index(id)].signal; }
+SignalId ModelBuilder::up_signal(ComponentId id) const {
+  return model_.components[index(id)].signal;
+}
 
 ModeId ModelBuilder::mode(ComponentId id, std::size_t i) const {
   const Component& component = model_.components[index(id)];
@@ -94,81 +99,91 @@ ModeId ModelBuilder::mode(ComponentId id, std::size_t i) const {
   return ModeId(component.first_mode + static_cast<std::uint32_t>(i));
 }
 
-SignalId ModelBuilder::working(ModeId id) {
+SignalId ModelBuilder::working_signal(ModeId id) {
   Mode& mode = model_.modes[index(id)];
   if (mode.signal == kNone<SignalId>) {
-    mode.signal = signal(Signal::Kind::mode, index(id), mode.name);
+    mode.signal = add_signal(Signal::Kind::mode, index(id), mode.name);
   }
   return mode.signal;
 }
 
-SignalId ModelBuilder::gate(std::string name, std::int32_t need, std::vector<Gate::Input> inputs) {
+SignalId ModelBuilder::add_gate(std::string name, std::int32_t threshold,
+                                std::vector<Gate::Input> inputs) {
   Gate gate;
-  gate.need = need;
+  gate.threshold = threshold;
   gate.inputs = std::move(inputs);
-  gate.signal = signal(Signal::Kind::gate, model_.gates.size(), std::move(name));
+  gate.signal = add_signal(Signal::Kind::gate, model_.gates.size(), std::move(name));
   model_.gates.push_back(std::move(gate));
   return model_.gates.back().signal;
 }
 
-SignalId ModelBuilder::gate(std::string name, std::int32_t need,
-                            const std::vector<SignalId>& inputs) {
+SignalId ModelBuilder::add_gate(std::string name, std::int32_t threshold,
+                                const std::vector<SignalId>& inputs) {
   std::vector<Gate::Input> weighted;
   for (const SignalId input : inputs) weighted.push_back({input, 1});
-  return gate(std::move(name), need, std::move(weighted));
+  return add_gate(std::move(name), threshold, std::move(weighted));
 }
 
 SignalId ModelBuilder::all_of(std::string name, const std::vector<SignalId>& inputs) {
   if (inputs.size() == 1) return inputs.front();
-  return gate(std::move(name), static_cast<std::int32_t>(inputs.size()), inputs);
+  return add_gate(std::move(name), static_cast<std::int32_t>(inputs.size()), inputs);
 }
 
 SignalId ModelBuilder::any_of(std::string name, const std::vector<SignalId>& inputs) {
-  return inputs.size() == 1 ? inputs.front() : gate(std::move(name), 1, inputs);
+  return inputs.size() == 1 ? inputs.front() : add_gate(std::move(name), 1, inputs);
 }
 
-CellId ModelBuilder::cell(CellSpec spec) {
-  CHECK(spec.low <= spec.initial && spec.initial <= spec.high, "cell {}: {} outside {}..{}",
-        spec.name, spec.initial, spec.low, spec.high);
-  model_.cells.push_back(
-      {std::move(spec.name), spec.low, spec.high, spec.initial, {}, std::move(spec.stands_for)});
+CellId ModelBuilder::add_cell(CellSpec spec) {
+  CHECK(spec.min <= spec.initial_value && spec.initial_value <= spec.max,
+        "cell {}: {} outside {}..{}", spec.name, spec.initial_value, spec.min, spec.max);
+  model_.cells.push_back({std::move(spec.name),
+                          spec.min,
+                          spec.max,
+                          spec.initial_value,
+                          {},
+                          std::move(spec.mode_by_value)});
   return CellId(static_cast<std::uint32_t>(model_.cells.size() - 1));
 }
 
-SignalId ModelBuilder::flag(CellId id, std::optional<int> equals, std::string name) {
+SignalId ModelBuilder::find_or_add_flag(CellId id, std::optional<int> required_value,
+                                        std::string name) {
   Cell& cell = model_.cells[index(id)];
-  for (const Cell::Flag& known : cell.flags) {
-    if (known.equals == equals) return known.signal;
+  for (const Cell::Flag& existing : cell.flags) {
+    if (existing.required_value == required_value) return existing.signal;
   }
   cell.flags.push_back(
-      {signal(Signal::Kind::flag, index(id), std::move(name), cell.flags.size()), equals});
+      {add_signal(Signal::Kind::flag, index(id), std::move(name), cell.flags.size()),
+       required_value});
   return cell.flags.back().signal;
 }
 
-SignalId ModelBuilder::flag(CellId id) {
-  return flag(id, std::nullopt, model_.cells[index(id)].name);
+SignalId ModelBuilder::nonzero_signal(CellId id) {
+  return find_or_add_flag(id, std::nullopt, model_.cells[index(id)].name);
 }
 
-SignalId ModelBuilder::equals(CellId id, int value) {
-  return flag(id, value, fmt::format("{}={}", model_.cells[index(id)].name, value));
+SignalId ModelBuilder::equals_signal(CellId id, int value) {
+  return find_or_add_flag(id, value, fmt::format("{}={}", model_.cells[index(id)].name, value));
 }
 
-CellId ModelBuilder::cell_of(SignalId flag) const {
+CellId ModelBuilder::cell_of_flag(SignalId flag) const {
   const Signal& signal = model_.signals[index(flag)];
   CHECK(signal.kind == Signal::Kind::flag, "{} is no flag", signal.name);
-  return CellId(signal.row);
+  return CellId(signal.source_index);
 }
 
-std::vector<SignalId> ModelBuilder::evaluation(EvaluationSpec spec) {
-  const std::size_t row = model_.evaluations.size();
+std::vector<SignalId> ModelBuilder::add_evaluation(EvaluationSpec spec) {
+  const std::size_t source_index = model_.evaluations.size();
   for (const SignalId input : spec.inputs) {
     CHECK(index(input) < model_.signals.size(), "evaluation {} reads a dangling signal", spec.name);
   }
-  Evaluation evaluation{
-      std::move(spec.name), std::move(spec.inputs), {}, spec.numbers, std::move(spec.value)};
-  for (std::string& output : spec.outputs) {
-    evaluation.outputs.push_back(
-        signal(Signal::Kind::evaluation, row, std::move(output), evaluation.outputs.size()));
+  Evaluation evaluation{std::move(spec.name),
+                        std::move(spec.inputs),
+                        {},
+                        spec.number_count,
+                        std::move(spec.function)};
+  for (std::string& output : spec.output_names) {
+    evaluation.outputs.push_back(add_signal(Signal::Kind::evaluation, source_index,
+                                            std::move(output), evaluation.outputs.size()));
   }
   model_.evaluations.push_back(std::move(evaluation));
   return model_.evaluations.back().outputs;
@@ -178,76 +193,79 @@ EvaluationId ModelBuilder::last_evaluation() const {
   return EvaluationId(static_cast<std::uint32_t>(model_.evaluations.size() - 1));
 }
 
-FluidId ModelBuilder::fluid(FluidSpec spec) {
-  CHECK(spec.floor <= spec.initial && spec.initial <= spec.ceiling, "fluid {}: {} outside {}..{}",
-        spec.name, spec.initial, spec.floor, spec.ceiling);
-  model_.fluids.push_back({std::move(spec.name), spec.floor, spec.ceiling, spec.window});
-  fluid_levels_.push_back(spec.initial);
+FluidId ModelBuilder::add_fluid(FluidSpec spec) {
+  CHECK(spec.min_level <= spec.initial_level && spec.initial_level <= spec.max_level,
+        "fluid {}: {} outside {}..{}", spec.name, spec.initial_level, spec.min_level,
+        spec.max_level);
+  model_.fluids.push_back({std::move(spec.name), spec.min_level, spec.max_level, spec.window});
+  initial_levels_.push_back(spec.initial_level);
   return FluidId(static_cast<std::uint32_t>(model_.fluids.size() - 1));
 }
 
-void Watches::follow(SignalId signal) {
+void WatchList::add_signal(SignalId signal) {
   if (signal == kNone<SignalId>) return;
   if (std::count(signals.begin(), signals.end(), signal) == 0) signals.push_back(signal);
 }
 
-MeasureId ModelBuilder::measure(std::string name) {
-  model_.measures.push_back(std::move(name));
-  return MeasureId(static_cast<std::uint32_t>(model_.measures.size() - 1));
+MeasureId ModelBuilder::add_measure(std::string name) {
+  model_.measure_names.push_back(std::move(name));
+  return MeasureId(static_cast<std::uint32_t>(model_.measure_names.size() - 1));
 }
 
-void ModelBuilder::observe(SignalId id) { model_.signals[index(id)].observed = true; }
+void ModelBuilder::observe(SignalId id) { model_.signals[index(id)].is_observed = true; }
 
-TimerId ModelBuilder::timer(std::string name, std::string tells) {
-  const auto id = next<TimerId>(model_.timers);
+TimerId ModelBuilder::add_timer(std::string name, std::string description) {
+  const auto id = next_id<TimerId>(model_.timers);
   const std::uint64_t stream = stable_hash(name);
-  model_.timers.push_back(
-      {std::move(name), stream, next<ReactionId>(model_.reactions), std::move(tells), false, 0});
+  model_.timers.push_back({std::move(name), stream, next_id<ReactionId>(model_.reactions),
+                           std::move(description), false, 0});
   return id;
 }
 
-void ModelBuilder::spontaneous(TimerId timer, const std::string& origin) {
-  model_.timers[index(timer)].spontaneous = true;
-  counts_as(timer, this->origin(origin));
+void ModelBuilder::mark_spontaneous(TimerId timer, const std::string& category) {
+  model_.timers[index(timer)].is_spontaneous = true;
+  set_cause_category(timer, this->add_cause_category(category));
 }
 
-void ModelBuilder::counts_as(TimerId timer, std::uint32_t origin) {
-  model_.timers[index(timer)].origin = origin;
+void ModelBuilder::set_cause_category(TimerId timer, std::uint32_t category) {
+  model_.timers[index(timer)].cause_category = category;
 }
 
-std::uint32_t ModelBuilder::origin(const std::string& name) {
-  std::vector<std::string>& all = model_.origins;
-  const auto known = std::find(all.begin(), all.end(), name);
-  const auto at = static_cast<std::uint32_t>(known - all.begin());
-  if (known == all.end()) all.push_back(name);
-  return at;
+std::uint32_t ModelBuilder::add_cause_category(const std::string& name) {
+  std::vector<std::string>& categories = model_.cause_categories;
+  const auto existing = std::find(categories.begin(), categories.end(), name);
+  const auto position = static_cast<std::uint32_t>(existing - categories.begin());
+  if (existing == categories.end()) categories.push_back(name);
+  return position;
 }
 
-ReactionId ModelBuilder::reaction(std::string name, std::unique_ptr<const Reaction> reaction,
-                                  Watches watches, bool calendar) {
-  const auto id = next<ReactionId>(model_.reactions);
+ReactionId ModelBuilder::add_reaction(std::string name, std::unique_ptr<const Reaction> reaction,
+                                      WatchList watches, bool follows_calendar) {
+  const auto id = next_id<ReactionId>(model_.reactions);
   const std::uint64_t stream = stable_hash(name);
   model_.reactions.push_back(
-      {std::move(name), stream, std::move(reaction), calendar, watches.once});
+      {std::move(name), stream, std::move(reaction), follows_calendar, watches.coalesce_wakes});
   reaction_watches_.push_back(std::move(watches));
-  owned_timers_ = model_.timers.size();
+  owned_timer_count_ = model_.timers.size();
   return id;
 }
 
-void ModelBuilder::govern(ComponentId id) { model_.components[index(id)].governed = true; }
+void ModelBuilder::mark_controlled(ComponentId id) {
+  model_.components[index(id)].is_controlled = true;
+}
 
 std::shared_ptr<const Model> ModelBuilder::build() {
   Model& m = model_;
-  if (owned_timers_ != m.timers.size()) {
+  if (owned_timer_count_ != m.timers.size()) {
     throw std::invalid_argument(
-        fmt::format("timer '{}' belongs to no reaction", m.timers[owned_timers_].name));
+        fmt::format("timer '{}' belongs to no reaction", m.timers[owned_timer_count_].name));
   }
 
-  // Every stream has a name of its own.
+  // Every random stream needs a unique name and hash.
   std::unordered_map<std::uint64_t, std::string> streams;
-  const auto claim = [&](std::uint64_t stream, const std::string& name) {
-    const auto [it, fresh] = streams.emplace(stream, name);
-    if (!fresh) {
+  const auto claim_stream = [&](std::uint64_t stream, const std::string& name) {
+    const auto [it, inserted] = streams.emplace(stream, name);
+    if (!inserted) {
       throw std::invalid_argument(
           it->second == name ? fmt::format("two random streams are named '{}'", name)
                              : fmt::format("the random streams '{}' and '{}' have one hash: rename "
@@ -255,22 +273,22 @@ std::shared_ptr<const Model> ModelBuilder::build() {
                                            it->second, name));
     }
   };
-  for (const Mode& mode : m.modes) claim(mode.stream, mode.name);
-  for (const ComponentId id : m.restarts) {
+  for (const Mode& mode : m.modes) claim_stream(mode.random_stream, mode.name);
+  for (const ComponentId id : m.restartable_components) {
     const std::string name = m.components[index(id)].name + "#restart";
     m.restart_streams.push_back(stable_hash(name));
-    claim(m.restart_streams.back(), name);
+    claim_stream(m.restart_streams.back(), name);
   }
-  for (const Timer& timer : m.timers) claim(timer.stream, timer.name);
-  for (const auto& reaction : m.reactions) claim(reaction.stream, reaction.name);
+  for (const Timer& timer : m.timers) claim_stream(timer.random_stream, timer.name);
+  for (const auto& reaction : m.reactions) claim_stream(reaction.random_stream, reaction.name);
 
-  for (std::size_t i = 0; i < m.restarts.size(); ++i) {
-    m.components[index(m.restarts[i])].restart_slot =
+  for (std::size_t i = 0; i < m.restartable_components.size(); ++i) {
+    m.components[index(m.restartable_components[i])].restart_slot =
         SlotId(static_cast<std::uint32_t>(m.modes.size() + i));
   }
 
-  // Who depends on whom. A gate may only read signals that were made before it, so no circle.
-  std::vector<std::pair<std::size_t, Signal::Parent>> parents;
+  // Link signals to their readers. A gate may read only earlier signals, which rules out cycles.
+  std::vector<std::pair<std::size_t, Signal::GateLink>> links;
   for (std::size_t g = 0; g < m.gates.size(); ++g) {
     for (const Gate::Input& input : m.gates[g].inputs) {
       CHECK(input.weight > 0, "gate {}: weight {}", m.signals[index(m.gates[g].signal)].name,
@@ -280,15 +298,15 @@ std::shared_ptr<const Model> ModelBuilder::build() {
             fmt::format("gate '{}' reads a signal that is not made before it",
                         m.signals[index(m.gates[g].signal)].name));
       }
-      parents.push_back({index(input.signal), {static_cast<std::uint32_t>(g), input.weight}});
+      links.push_back({index(input.signal), {static_cast<std::uint32_t>(g), input.weight}});
     }
   }
-  m.parents = gather(m.signals.size(), parents);
+  m.gate_links = group_by_owner(m.signals.size(), links);
 
   std::vector<std::pair<std::size_t, ReactionId>> by_signal;
   std::vector<std::pair<std::size_t, ReactionId>> by_mode;
   std::vector<std::pair<std::size_t, ReactionId>> by_cell;
-  std::vector<std::pair<std::size_t, ReactionId>> by_number;
+  std::vector<std::pair<std::size_t, ReactionId>> by_evaluation;
   for (std::size_t r = 0; r < m.reactions.size(); ++r) {
     const auto id = ReactionId(static_cast<std::uint32_t>(r));
     for (const SignalId signal : reaction_watches_[r].signals) {
@@ -300,14 +318,15 @@ std::shared_ptr<const Model> ModelBuilder::build() {
       by_mode.push_back({index(mode), id});
     }
     for (const CellId cell : reaction_watches_[r].cells) by_cell.push_back({index(cell), id});
-    for (const EvaluationId e : reaction_watches_[r].numbers) by_number.push_back({index(e), id});
+    for (const EvaluationId e : reaction_watches_[r].evaluations)
+      by_evaluation.push_back({index(e), id});
   }
-  m.signal_watchers = gather(m.signals.size(), by_signal);
-  m.mode_watchers = gather(m.modes.size(), by_mode);
-  m.cell_watchers = gather(m.cells.size(), by_cell);
-  m.number_watchers = gather(m.evaluations.size(), by_number);
+  m.signal_watchers = group_by_owner(m.signals.size(), by_signal);
+  m.mode_watchers = group_by_owner(m.modes.size(), by_mode);
+  m.cell_watchers = group_by_owner(m.cells.size(), by_cell);
+  m.number_watchers = group_by_owner(m.evaluations.size(), by_evaluation);
 
-  std::vector<std::pair<std::size_t, Signal::Bit>> bits;
+  std::vector<std::pair<std::size_t, Signal::PatternBit>> bits;
   for (std::size_t e = 0; e < m.evaluations.size(); ++e) {
     const std::vector<SignalId>& inputs = m.evaluations[e].inputs;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
@@ -315,54 +334,55 @@ std::shared_ptr<const Model> ModelBuilder::build() {
           {index(inputs[i]), {static_cast<std::uint32_t>(e), static_cast<std::uint32_t>(i)}});
     }
   }
-  m.bits = gather(m.signals.size(), bits);
+  m.pattern_bits = group_by_owner(m.signals.size(), bits);
 
-  // All up and new.
-  State& s = m.initial;
-  s.failed.assign(m.modes.size(), 0);
-  s.down.assign(m.components.size(), 0);
-  s.restarting.assign(m.components.size(), 0);
-  s.operating.assign(m.components.size(), 1.0);
-  for (const Cell& cell : m.cells) s.cells.push_back(cell.initial);
+  // Initial state: all components up and new.
+  State& s = m.initial_state;
+  s.mode_failed.assign(m.modes.size(), 0);
+  s.down_counts.assign(m.components.size(), 0);
+  s.is_restarting.assign(m.components.size(), 0);
+  s.operating_speeds.assign(m.components.size(), 1.0);
+  for (const Cell& cell : m.cells) s.cells.push_back(cell.initial_value);
   s.slots.assign(m.slot_count(), Slot{});
-  s.speeds.assign(m.slot_count(), 1.0);
+  s.slot_speeds.assign(m.slot_count(), 1.0);
   s.timers.assign(m.slot_count() - m.modes.size(), TimerState{});
   for (std::size_t f = 0; f < m.fluids.size(); ++f) {
-    Fluid fluid;
-    fluid.level = fluid_levels_[f];
+    FluidState fluid;
+    fluid.level = initial_levels_[f];
     s.fluids.push_back(fluid);
-    s.inflows.emplace_back();
+    s.inflow_histories.emplace_back();
   }
-  s.signal.assign(m.signals.size(), 0);
+  s.signal_values.assign(m.signals.size(), 0);
   for (std::size_t i = 0; i < m.signals.size(); ++i) {
     const Signal& signal = m.signals[i];
     switch (signal.kind) {
       case Signal::Kind::component:
       case Signal::Kind::mode:
-        s.signal[i] = 1;
+        s.signal_values[i] = 1;
         break;
       case Signal::Kind::flag:
-        s.signal[i] = m.cells[signal.row].flags[signal.item].of(s.cells[signal.row]);
+        s.signal_values[i] = m.cells[signal.source_index].flags[signal.sub_index].is_true_for(
+            s.cells[signal.source_index]);
         break;
       case Signal::Kind::gate: {
         std::int32_t sum = 0;
-        for (const Gate::Input& input : m.gates[signal.row].inputs) {
-          if (s.signal[index(input.signal)] != 0) sum += input.weight;
+        for (const Gate::Input& input : m.gates[signal.source_index].inputs) {
+          if (s.signal_values[index(input.signal)] != 0) sum += input.weight;
         }
-        s.count.push_back(sum);
-        s.signal[i] = sum >= m.gates[signal.row].need;
+        s.gate_sums.push_back(sum);
+        s.signal_values[i] = sum >= m.gates[signal.source_index].threshold;
         break;
       }
       case Signal::Kind::evaluation: {
-        const Evaluation& evaluation = m.evaluations[signal.row];
-        if (signal.item > 0) break;  // all outputs are found with the first
+        const Evaluation& evaluation = m.evaluations[signal.source_index];
+        if (signal.sub_index > 0) break;  // the first output computes all of them
         std::vector<std::uint8_t> outputs(evaluation.outputs.size());
-        std::vector<double> numbers(evaluation.numbers);
+        std::vector<double> numbers(evaluation.number_count);
         const auto pattern =
-            pattern_of(evaluation, [&](SignalId id) { return s.signal[index(id)] != 0; });
-        evaluation.value(pattern.data(), outputs.data(), numbers.data());
+            input_pattern(evaluation, [&](SignalId id) { return s.signal_values[index(id)] != 0; });
+        evaluation.function(pattern.data(), outputs.data(), numbers.data());
         for (std::size_t k = 0; k < outputs.size(); ++k) {
-          s.signal[index(evaluation.outputs[k])] = outputs[k];
+          s.signal_values[index(evaluation.outputs[k])] = outputs[k];
         }
         break;
       }
@@ -374,33 +394,35 @@ std::shared_ptr<const Model> ModelBuilder::build() {
 std::string Model::slot_name(SlotId slot) const {
   const std::size_t i = index(slot);
   if (i < modes.size()) return modes[i].name;
-  if (i < modes.size() + restarts.size()) {
-    return components[index(restarts[i - modes.size()])].name + "#restart";
+  if (i < modes.size() + restartable_components.size()) {
+    return components[index(restartable_components[i - modes.size()])].name + "#restart";
   }
-  return timers[i - modes.size() - restarts.size()].name;
+  return timers[i - modes.size() - restartable_components.size()].name;
 }
 
-std::uint32_t Model::origin_of(SlotId slot) const {
+std::uint32_t Model::cause_category_of(SlotId slot) const {
   const std::size_t i = index(slot);
-  if (i < modes.size()) return modes[i].origin;
-  const std::size_t first = modes.size() + restarts.size();
-  return i < first || i >= first + timers.size() ? 0 : timers[i - first].origin;
+  if (i < modes.size()) return modes[i].cause_category;
+  const std::size_t first = modes.size() + restartable_components.size();
+  return i < first || i >= first + timers.size() ? 0 : timers[i - first].cause_category;
 }
 
-double Model::event_rate() const {
+double Model::events_per_s() const {
   double rate = 0.0;
   for (const Mode& mode : modes) {
-    const double cycle_s = law(mode.life).mean() + law(mode.repair).mean();
+    const double cycle_s =
+        distribution(mode.lifetime).mean() + distribution(mode.repair_time).mean();
     if (std::isfinite(cycle_s) && cycle_s > 0) rate += 2.0 / cycle_s;
   }
   return rate;
 }
 
 bool Model::is_independent_renewal(const Component& component) const {
-  return !component.governed && component.mode_count == 1 && component.restart == kNone<LawId> &&
-         modes[component.first_mode].repair_start == RepairStart::at_once &&
+  return !component.is_controlled && component.mode_count == 1 &&
+         component.restart_time == kNone<DistributionId> &&
+         modes[component.first_mode].repair_start == RepairStart::immediate &&
          !modes[component.first_mode].keeps_age &&
-         !law(modes[component.first_mode].repair).goes_by_the_clock();
+         !distribution(modes[component.first_mode].repair_time).follows_calendar();
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// ModelBuilder: the only maker of a Model. It refuses what dangles, repeats or runs in a circle.
+// ModelBuilder: assembles a `Model`, and rejects dangling ids, duplicate names and cycles.
 #pragma once
 
 #include <memory>
@@ -11,116 +11,124 @@
 namespace nines {
 
 struct ModeSpec {
-  std::string name;  ///< "disk"; the stream is named "component/disk"
-  LawPtr life;
-  LawPtr repair;
-  Effect effect = Effect::down;
-  RepairStart repair_start = RepairStart::at_once;
-  double age_s = 0.0;
-  std::string origin = {};  ///< see Model::origins; empty: its name
-  bool is_cause = false;    ///< see Mode
-  bool keeps_age = false;   ///< see Mode
+  std::string name;  ///< "disk"; the mode and its random stream are named "component/disk"
+  DistributionPtr lifetime;
+  DistributionPtr repair_time;
+  FailureEffect effect = FailureEffect::down;
+  RepairStart repair_start = RepairStart::immediate;
+  double initial_age_s = 0.0;
+  std::string cause_category = {};  ///< empty: use `name`
+  bool is_root_cause = false;
+  bool keeps_age = false;
 };
 
 struct CellSpec {
   std::string name;
-  int low = 0;
-  int high = 1;
-  int initial = 0;
-  std::vector<ModeId> stands_for = {};  ///< see Cell
+  int min = 0;
+  int max = 1;
+  int initial_value = 0;
+  std::vector<ModeId> mode_by_value = {};
 };
 
 struct FluidSpec {
   std::string name;
-  double floor = 0.0;
-  double ceiling = 0.0;
-  double initial = 0.0;
-  LawId window = kNone<LawId>;  ///< see FluidRow
+  double min_level = 0.0;
+  double max_level = 0.0;
+  double initial_level = 0.0;
+  DistributionId window = kNone<DistributionId>;
 };
 
-/// What an evaluation gives: its booleans as signals, its numbers to observers.
+/// Describes an `Evaluation`. Each name in `output_names` becomes a signal.
 struct EvaluationSpec {
   std::string name;
   std::vector<SignalId> inputs;
-  std::vector<std::string> outputs;
-  std::uint32_t numbers = 0;
-  Evaluation::Function value;
+  std::vector<std::string> output_names;
+  std::uint32_t number_count = 0;
+  Evaluation::Function function;
 };
 
-/// What a reaction watches; it also wakes when one of its own timers fires.
-struct Watches {
+/// The inputs whose changes wake a reaction. A reaction also wakes when one of its timers fires.
+struct WatchList {
   std::vector<SignalId> signals;
   std::vector<ModeId> modes;
   std::vector<CellId> cells = {};
-  std::vector<EvaluationId> numbers = {};  ///< any number of these
-  /// The reaction does not ask which of these has changed, and a second wake without any further
-  /// change does nothing. Then one wake is enough for all that changes together.
-  bool once = false;
+  std::vector<EvaluationId> evaluations = {};  ///< wakes when their numeric outputs change
+  /// Merges simultaneous changes into one wake. Set it only if the reaction ignores which input
+  /// changed, and a second wake without a further change would do nothing.
+  bool coalesce_wakes = false;
 
-  /// Adds a signal, once; none: nothing.
-  void follow(SignalId signal);
+  /// Adds `signal` unless it is kNone or already listed.
+  void add_signal(SignalId signal);
 };
 
-/// All names are the names of streams: two equal ones are an error, found by `build`.
+/// Names of modes, timers and reactions seed their random streams, so `build` rejects duplicates.
 class ModelBuilder {
  public:
-  /// Every law given from now on is replaced by what `filter` makes of it.
-  void filter_laws(std::function<LawPtr(LawPtr)> filter) { filter_ = std::move(filter); }
-  LawId law(LawPtr law);
-  const Law& law(LawId id) const { return *model_.laws[index(id)]; }  ///< as filtered
+  /// Replaces every distribution added from now on with `filter(distribution)`.
+  void set_distribution_filter(std::function<DistributionPtr(DistributionPtr)> filter) {
+    distribution_filter_ = std::move(filter);
+  }
+  DistributionId add_distribution(DistributionPtr distribution);
+  const Distribution& distribution(DistributionId id) const {
+    return *model_.distributions[index(id)];
+  }
   const Timer& timer(TimerId id) const { return model_.timers[index(id)]; }
-  /// A timer that is started with the law stands still until the reaction lets it go on.
-  void attend(LawId law, ReactionId by);
+  /// Makes timers started with `distribution` wait until `dispatcher` sets their speed.
+  void set_dispatcher(DistributionId distribution, ReactionId dispatcher);
 
-  /// `restart` may be null: up as soon as repaired.
-  ComponentId component(std::string name, std::vector<ModeSpec> modes, LawPtr restart = nullptr);
-  SignalId up(ComponentId) const;
+  /// Adds a component. If `restart_time` is null, it is up as soon as it is repaired.
+  ComponentId add_component(std::string name, std::vector<ModeSpec> modes,
+                            DistributionPtr restart_time = nullptr);
+  SignalId up_signal(ComponentId) const;
   ModeId mode(ComponentId, std::size_t i) const;
-  SignalId working(ModeId);  ///< true while it has not failed
+  SignalId working_signal(ModeId);  ///< true while the mode has not failed
 
-  SignalId gate(std::string name, std::int32_t need, std::vector<Gate::Input> inputs);
-  SignalId gate(std::string name, std::int32_t need, const std::vector<SignalId>& inputs);
-  /// A gate that needs all of its inputs, or any; of a single input that signal itself.
+  SignalId add_gate(std::string name, std::int32_t threshold, std::vector<Gate::Input> inputs);
+  SignalId add_gate(std::string name, std::int32_t threshold, const std::vector<SignalId>& inputs);
+  /// `all_of` adds an AND gate and `any_of` an OR gate. Given one input, they return that input.
   SignalId all_of(std::string name, const std::vector<SignalId>& inputs);
   SignalId any_of(std::string name, const std::vector<SignalId>& inputs);
-  CellId cell(CellSpec spec);
-  SignalId flag(CellId);                ///< true while the cell is not 0
-  SignalId equals(CellId, int value);   ///< true while the cell is `value`
-  CellId cell_of(SignalId flag) const;  ///< whose boolean it is
-  /// The outputs are signals of their own, in order.
-  std::vector<SignalId> evaluation(EvaluationSpec spec);
+  CellId add_cell(CellSpec spec);
+  SignalId nonzero_signal(CellId);            ///< true while the cell is not 0
+  SignalId equals_signal(CellId, int value);  ///< true while the cell is `value`
+  CellId cell_of_flag(SignalId flag) const;
+  /// Adds an evaluation and returns its output signals, in order.
+  std::vector<SignalId> add_evaluation(EvaluationSpec spec);
   EvaluationId last_evaluation() const;
-  FluidId fluid(FluidSpec spec);
-  MeasureId measure(std::string name);
-  void observe(SignalId);  ///< observers are told when it has changed
+  FluidId add_fluid(FluidSpec spec);
+  MeasureId add_measure(std::string name);
+  void observe(SignalId);  ///< reports the signal's changes to observers
 
-  /// A timer of the next reaction that is added.
-  /// `tells`: what its firing means, for people: "disk-1 of array is rebuilt".
-  TimerId timer(std::string name, std::string tells = {});
-  /// States that the timer fires by itself, whatever started it: what follows is blamed on it, and
-  /// is of this origin.
-  void spontaneous(TimerId, const std::string& origin);
-  /// Of a timer that a run begins with: the origin of what follows from it.
-  void counts_as(TimerId, std::uint32_t origin);
-  std::uint32_t origin(const std::string& name);  ///< see Model::origins
-  std::uint32_t origin(ModeId mode) const { return model_.modes[index(mode)].origin; }
-  /// Adds a reaction, which owns the timers made since the last one.
-  ReactionId reaction(std::string name, std::unique_ptr<const Reaction>, Watches watches,
-                      bool calendar = false);
-  /// States that a reaction may call Context::operate or Context::fail on the component.
-  void govern(ComponentId);
+  /// Adds a timer that belongs to the next reaction added. `description` tells users what its
+  /// firing means: "disk-1 of array is rebuilt".
+  TimerId add_timer(std::string name, std::string description = {});
+  /// Makes the timer's firing a root cause of the given category, whatever started the timer.
+  void mark_spontaneous(TimerId, const std::string& category);
+  /// Sets the cause category of a timer that is started at the beginning of a run.
+  void set_cause_category(TimerId, std::uint32_t category);
+  /// Returns the index of the cause category `name`, adding it if it is new.
+  std::uint32_t add_cause_category(const std::string& name);
+  std::uint32_t cause_category_of(ModeId mode) const {
+    return model_.modes[index(mode)].cause_category;
+  }
+  /// Adds a reaction, which owns all timers added since the previous reaction.
+  ReactionId add_reaction(std::string name, std::unique_ptr<const Reaction>, WatchList watches,
+                          bool follows_calendar = false);
+  /// Allows reactions to call `fail`, `renew` and `set_operating_speed` on the component.
+  void mark_controlled(ComponentId);
 
-  /// Throws std::invalid_argument that names what is wrong.
+  /// Returns the finished model. Throws std::invalid_argument if it is inconsistent.
   std::shared_ptr<const Model> build();
 
  private:
-  SignalId signal(Signal::Kind kind, std::size_t row, std::string name, std::size_t item = 0);
-  SignalId flag(CellId, std::optional<int> equals, std::string name);
+  SignalId add_signal(Signal::Kind kind, std::size_t source_index, std::string name,
+                      std::size_t sub_index = 0);
+  SignalId find_or_add_flag(CellId, std::optional<int> required_value, std::string name);
   Model model_;
-  std::function<LawPtr(LawPtr)> filter_;
-  std::vector<Watches> reaction_watches_;
-  std::vector<double> fluid_levels_;
-  std::size_t owned_timers_ = 0;
+  std::function<DistributionPtr(DistributionPtr)> distribution_filter_;
+  std::vector<WatchList> reaction_watches_;
+  std::vector<double> initial_levels_;
+  std::size_t owned_timer_count_ = 0;
 };
 
 }  // namespace nines

@@ -1,10 +1,20 @@
-// The contract between the engine, which knows nothing of high availability, and the models,
-// which know nothing of clocks and queues. Read this first; docs/internals/contract.md explains it.
+// The contract between the engine, which knows nothing of high availability, and the models. Start
+// here; builder.hpp builds a Model, state.hpp holds a run, docs/internals/contract.md has more.
 //
-// A Model is a fixed set of components, each with failure modes that come and go (renewals, kept in
-// tables), gates over them, small integers and fluids, and reactions: handlers that wake when
-// something that they watch changes and act through a Context. The simulator runs the handlers
-// and draws; the exact solver runs the very same handlers and notes rates instead.
+// A Model is a fixed set of components, whose failure modes (Mode) fail and get repaired, plus:
+//  - Signal: a boolean, such as "db-1 is up". Components, modes, cells, gates and evaluations all
+//    produce signals.
+//  - Gate: a signal that is true while enough of its input signals are true (weighted k-out-of-n).
+//  - Evaluation: a pure function from signals to more signals and numbers, such as reachability.
+//  - Cell: a small integer variable, such as a role. A flag is a signal that tests a cell.
+//  - Fluid: a quantity that changes continuously between events, such as a replication backlog.
+//  - Reaction: a stateless event handler. It wakes when an input that it watches changes or one of
+//    its timers fires, and acts through a Context.
+//  - Slot: holds the one pending event of a failure mode, a component's restart or a Timer.
+//  - Measure: a named total to which reactions add rewards, such as lost writes.
+//
+// The simulator and the exact (Markov) solver run the same reactions: the simulator draws random
+// times where the solver records transition rates.
 #pragma once
 
 #include <cstdint>
@@ -22,137 +32,155 @@
 
 namespace nines {
 
-/// What a handler, a rate function or an observer may read: the discrete part of the state. No
-/// clock time, age, remaining time, drawn value or fluid level: the chain does not have them.
-class Reading {
+/// Read access to the discrete state, for reactions and observers. Time, ages, drawn values and
+/// fluid levels are hidden because the states of the Markov chain do not include them.
+class StateView {
  public:
-  virtual ~Reading() = default;
-  Reading(const Reading&) = delete;
-  Reading& operator=(const Reading&) = delete;
+  virtual ~StateView() = default;
+  StateView(const StateView&) = delete;
+  StateView& operator=(const StateView&) = delete;
 
-  /// Of a component: up. Of a mode: it has not failed. Of a flag: what its cell holds. Of a gate:
-  /// enough of its inputs are true. Of an evaluation: what it says of its inputs.
+  /// Returns the current value of a signal.
   bool value(SignalId id) const {
-    return plain_ != nullptr ? plain_->signal[index(id)] != 0 : value_of(id);
+    return direct_state_ != nullptr ? direct_state_->signal_values[index(id)] != 0
+                                    : read_signal(id);
   }
-  /// The i-th number that an evaluation gives beside its outputs.
+  /// Returns the i-th numeric output of an evaluation.
   virtual double number(EvaluationId, std::size_t i) const = 0;
-  /// What flows into a fluid per second, as it was last told: how it flows is part of the discrete
-  /// state, its level is not.
-  double inflow(FluidId id) const {
-    const Fluid& fluid = state().fluids[index(id)];
-    return fluid.flow == Fluid::Flow::linear ? fluid.slope : fluid.target * fluid.rate;
+  /// Returns the rate last set for a fluid. Unlike the level, it is part of the discrete state.
+  double inflow_per_s(FluidId id) const {
+    const FluidState& fluid = state().fluids[index(id)];
+    return fluid.flow == FluidState::Flow::linear ? fluid.slope_per_s
+                                                  : fluid.target * fluid.rate_per_s;
   }
 
-  bool up(ComponentId id) const {
-    return plain_ != nullptr ? plain_->down[index(id)] == 0 : up_of(id);
+  bool is_up(ComponentId id) const {
+    return direct_state_ != nullptr ? direct_state_->down_counts[index(id)] == 0 : read_is_up(id);
   }
-  /// Appends those that are down.
-  virtual void find_down(const std::vector<ComponentId>& among,
-                         std::vector<std::uint32_t>& down) const {
-    for (const ComponentId id : among) {
-      if (!up(id)) down.push_back(static_cast<std::uint32_t>(id));
+  /// Appends to `down` the index of each of the `candidates` that is down.
+  virtual void collect_down(const std::vector<ComponentId>& candidates,
+                            std::vector<std::uint32_t>& down) const {
+    for (const ComponentId id : candidates) {
+      if (!is_up(id)) down.push_back(static_cast<std::uint32_t>(id));
     }
   }
-  bool failed(ModeId id) const {
-    return plain_ != nullptr ? plain_->failed[index(id)] != 0 : failed_of(id);
+  bool has_failed(ModeId id) const {
+    return direct_state_ != nullptr ? direct_state_->mode_failed[index(id)] != 0
+                                    : read_has_failed(id);
   }
-  bool restarting(ComponentId id) const {
-    return plain_ != nullptr ? plain_->restarting[index(id)] != 0 : restarting_of(id);
+  bool is_restarting(ComponentId id) const {
+    return direct_state_ != nullptr ? direct_state_->is_restarting[index(id)] != 0
+                                    : read_is_restarting(id);
   }
-  int cell(CellId id) const { return plain_ != nullptr ? plain_->cells[index(id)] : cell_of(id); }
-  bool pending(TimerId id) const {
-    return plain_ != nullptr ? plain_->slots[timer_base_ + index(id)].pending() : pending_of(id);
+  int cell(CellId id) const {
+    return direct_state_ != nullptr ? direct_state_->cells[index(id)] : read_cell(id);
+  }
+  bool is_pending(TimerId id) const {
+    return direct_state_ != nullptr
+               ? direct_state_->slots[first_timer_slot_ + index(id)].is_pending()
+               : read_is_pending(id);
   }
 
  protected:
-  /// `plain`: a state of which every part is up to date, so that reading is no more than looking.
-  /// Handlers read so often that a virtual call each time would cost more than what they do. None:
-  /// each reading is a call of the functions below.
-  explicit Reading(const Model& model, const State* plain = nullptr);
+  /// If `direct_state` is not null, it must always be up to date: the getters then read it inline,
+  /// since a virtual call would cost more than most reactions do. Otherwise they call `read_*`.
+  explicit StateView(const Model& model, const State* direct_state = nullptr);
   virtual const State& state() const = 0;
-  virtual bool value_of(SignalId id) const { return state().signal[index(id)] != 0; }
-  virtual bool up_of(ComponentId id) const { return state().down[index(id)] == 0; }
-  virtual bool failed_of(ModeId id) const { return state().failed[index(id)] != 0; }
-  virtual bool restarting_of(ComponentId id) const { return state().restarting[index(id)] != 0; }
-  virtual int cell_of(CellId id) const { return state().cells[index(id)]; }
-  virtual bool pending_of(TimerId id) const {
-    return state().slots[timer_base_ + index(id)].pending();
+  virtual bool read_signal(SignalId id) const { return state().signal_values[index(id)] != 0; }
+  virtual bool read_is_up(ComponentId id) const { return state().down_counts[index(id)] == 0; }
+  virtual bool read_has_failed(ModeId id) const { return state().mode_failed[index(id)] != 0; }
+  virtual bool read_is_restarting(ComponentId id) const {
+    return state().is_restarting[index(id)] != 0;
+  }
+  virtual int read_cell(CellId id) const { return state().cells[index(id)]; }
+  virtual bool read_is_pending(TimerId id) const {
+    return state().slots[first_timer_slot_ + index(id)].is_pending();
   }
 
  private:
-  const State* plain_;
-  std::size_t timer_base_;
+  const State* direct_state_;
+  std::size_t first_timer_slot_;
 };
 
-/// How much an occurrence earns: `factor` times 1, times a value of `law`, or times what `fluid`
-/// holds at that moment. Simulating draws the law; exploring takes its mean.
-struct Amount {
+/// A reward: `factor`, times a draw from `distribution` if set, times the current content of
+/// `fluid` if set. The exact solver uses the distribution's mean.
+struct RewardAmount {
   double factor = 1.0;
-  LawId law = kNone<LawId>;
+  DistributionId distribution = kNone<DistributionId>;
   FluidId fluid = kNone<FluidId>;
 };
 
-/// What a handler may do. Every draw that follows from its acts is addressed by the fault behind
-/// the event that woke it, so that a fault of one component never shifts the luck of another.
-class Context : public Reading {
+/// The actions available to a reaction. The random numbers that they use are keyed by the root
+/// cause of the current event, so one component's failure never shifts the draws of another.
+class Context : public StateView {
  public:
-  // Timers: slots of the reaction's own.
-  virtual void start(TimerId, LawId) = 0;  ///< an error if pending
-  /// The same for what happens in cycles without an event, such as checks of a member that stays
-  /// down. The first cycle began when the timer `since` went off, or was due: how far it has come
-  /// takes the place of the draw. Real cycles drift, so later ones are drawn. Exploring takes every
-  /// moment of a cycle to be equally likely.
-  virtual void start_in_step(TimerId timer, LawId law, TimerId /*since*/, double /*cycle_s*/) {
-    start(timer, law);
+  // Timers. Each belongs to one reaction.
+  virtual void start(TimerId, DistributionId) = 0;  ///< the timer must not be pending
+  /// Starts a timer in phase with a periodic activity that has no events, such as health checks of
+  /// a down member. During the first cycle after the timer `since` fired or was due, the elapsed
+  /// fraction of the cycle replaces the random number. Real cycles drift, so later ones are drawn.
+  /// The exact solver treats the phase as uniform.
+  virtual void start_in_phase(TimerId timer, DistributionId distribution, TimerId /*since*/,
+                              double /*cycle_s*/) {
+    start(timer, distribution);
   }
-  virtual void cancel(TimerId) = 0;  ///< nothing if not pending
-  /// Its age grows at `speed` from now on; 0 is standing still.
-  virtual void speed(TimerId, double speed) = 0;
+  virtual void cancel(TimerId) = 0;  ///< does nothing if the timer is not pending
+  /// Sets the rate at which a timer runs: 1 is real time, 0 pauses it.
+  virtual void set_speed(TimerId, double speed) = 0;
 
-  // Failure modes and components.
-  virtual void repair(ModeId) = 0;  ///< starts a repair that awaits a reaction
-  /// Of a repair that a reaction has started: 0 is pre-empted, 1/n the share of a crew at n places.
-  virtual void repair_speed(ModeId, double speed) = 0;
-  /// Makes the mode fail now, if it has not. The component must be declared as governed.
+  // Failure modes and components. `fail`, `renew` and `set_operating_speed` require
+  // `Component::is_controlled`.
+  virtual void start_repair(ModeId) = 0;  ///< for a failed mode with RepairStart::by_reaction
+  /// Sets the speed of a repair that a reaction started: 0 if pre-empted, 1/n for a shared crew.
+  virtual void set_repair_speed(ModeId, double speed) = 0;
+  /// Makes the mode fail now. Does nothing if it has already failed.
   virtual void fail(ModeId) = 0;
-  /// A new life of the mode begins, as after a repair; nothing if it has failed. The component must
-  /// be declared as governed.
+  /// Resets the mode's age and draws a new time to failure. Does nothing if the mode has failed.
   virtual void renew(ModeId) = 0;
-  /// The speed of the component's clock while it is up: 1 in service, the dormancy in standby.
-  virtual void operate(ComponentId, double speed) = 0;
-  /// Makes a component that nothing keeps down, or that restarts already, restart from now on (its
-  /// power has returned). Nothing while a failure keeps it down: it will restart after the repair.
+  /// Sets how fast the component ages while up: 1 in service, the dormancy factor in standby.
+  virtual void set_operating_speed(ComponentId, double speed) = 0;
+  /// Starts the component's restart from the beginning, for example when power returns. Does
+  /// nothing while a failure keeps the component down, since it restarts after the repair anyway.
   virtual void restart(ComponentId) = 0;
 
-  // The discrete state, chance and earnings.
+  // Cells, random choices and rewards.
   virtual void set(CellId, int value) = 0;
-  /// One of the indices of `weights`, with probabilities in proportion to them.
+  /// Returns a random index into `weights`, with probability proportional to its weight.
   virtual std::size_t choose(std::span<const double> weights) = 0;
-  virtual void earn(MeasureId, Amount) = 0;
+  virtual void add_reward(MeasureId, RewardAmount) = 0;
 
   // Fluids.
-  virtual void flow(FluidId, double slope_per_s) = 0;
-  virtual void flow(FluidId, double target, double rate_per_s) = 0;
-  virtual void level(FluidId, double value) = 0;   ///< sets it at once
-  virtual void scale(FluidId, double factor) = 0;  ///< what is lost at once is a part of it
-  /// Adds what another holds at this moment; to no more than the level of `at_most`, which
-  /// exploring takes not to be reached.
-  virtual void raise(FluidId, FluidId by, FluidId at_most = kNone<FluidId>) = 0;
-  /// Takes off the level of another. Unless it is sure that there is so much, exploring refuses it.
-  virtual void lower(FluidId, FluidId by, bool sure) = 0;
-  /// Makes the timer fire when the fluid reaches `level`: at once if it is there. Recomputed
-  /// whenever the flow changes; it waits for ever if the level is never reached.
-  virtual void when(FluidId, double level, TimerId) = 0;
+  virtual void set_flow(FluidId, double slope_per_s) = 0;
+  virtual void relax_towards(FluidId, double target, double rate_per_s) = 0;
+  virtual void set_level(FluidId, double value) = 0;
+  virtual void scale_level(FluidId, double factor) = 0;
+  /// Adds the current content of the fluid `amount`, up to the level of `cap`. The exact solver
+  /// assumes that the cap is never reached.
+  virtual void raise_level(FluidId, FluidId amount, FluidId cap = kNone<FluidId>) = 0;
+  /// Subtracts the level of the fluid `amount`. The exact solver rejects the model unless
+  /// `is_always_enough` promises that the result is never negative.
+  virtual void lower_level(FluidId, FluidId amount, bool is_always_enough) = 0;
+  /// Starts a timer that fires when the fluid reaches `level`: at once if it is already there,
+  /// never if it does not get there. The time is recomputed whenever the flow changes.
+  virtual void start_at_level(FluidId, double level, TimerId) = 0;
 
  protected:
-  using Reading::Reading;
+  using StateView::StateView;
 };
 
-/// Why a handler is awake. `asked`: a timer that it attends to has been started; `dismissed`: such
-/// a timer has fired, or was cancelled.
+/// The reason for waking a reaction; `id` indexes the signal, mode, timer, cell or evaluation.
+/// `timer_started` and `timer_ended` (fired or cancelled) go to the timer's dispatcher.
 struct Wake {
-  enum class By : std::uint8_t { begin, signal, mode, timer, cell, evaluation, asked, dismissed };
+  enum class By : std::uint8_t {
+    begin,
+    signal,
+    mode,
+    timer,
+    cell,
+    evaluation,
+    timer_started,
+    timer_ended
+  };
   By by = By::begin;
   std::uint32_t id = 0;
 
@@ -162,55 +190,54 @@ struct Wake {
   bool is(TimerId timer) const { return by == By::timer && id == index(timer); }
 };
 
-/// What follows in consequence. It holds no memory of its own: what it must remember stands in
-/// cells and slots, so that a copied state has the same future and the chain can be found.
+/// An event handler. It must keep all its state in cells and timers, so that a copied `State` has
+/// the same future and the exact solver can enumerate the Markov chain.
 class Reaction {
  public:
   virtual ~Reaction() = default;
-  /// Called once at the start of a run with Wake::By::begin, then whenever something that it
-  /// watches has changed. Within one instant wakes come first in, first out, until none is left.
+  /// Called with `Wake::By::begin` at the start of a run, then whenever a watched input changes or
+  /// an owned timer fires. Wakes at one instant are handled first in, first out.
   virtual void wake(Context&, Wake) const = 0;
-  /// Lists every random time, choice and trigger of `wake`. A test holds each mechanism to it.
-  virtual void declare(RandomSources&) const {}
+  /// Lists every random time, choice and trigger that `wake` uses. A test checks the list.
+  virtual void declare_randomness(RandomSources&) const {}
 };
 
-/// Whether a failure takes its component down, or leaves it up (degraded).
-enum class Effect : std::uint8_t { down, part };
-/// Whether the repair starts by itself at the fault, or when a reaction calls Context::repair.
-enum class RepairStart : std::uint8_t { at_once, by_reaction };
+enum class FailureEffect : std::uint8_t { down, degraded };
+/// Whether a repair starts at the failure, or when a reaction calls `Context::start_repair`.
+enum class RepairStart : std::uint8_t { immediate, by_reaction };
 
-/// One way in which a component fails: an alternation of lives and repairs. Its slot has the same
-/// number. Lives are spent in operating time: while the component is down or restarting they
-/// stand still. A life ends in a failure, a repair in a new life.
+/// A failure mode of a component: lifetimes alternate with repairs. Lifetimes count operating time,
+/// so they pause while the component is down or restarting.
 struct Mode {
-  LawId life{};
-  LawId repair{};
+  DistributionId lifetime{};
+  DistributionId repair_time{};
   ComponentId component{};
-  SignalId signal = kNone<SignalId>;  ///< true while it has not failed; none: nobody asked
-  Effect effect = Effect::down;
-  RepairStart repair_start = RepairStart::at_once;
-  double age_s = 0.0;  ///< of the first life, when the run starts
-  std::uint64_t stream = 0;
-  std::uint32_t origin = 0;  ///< among those of the model
-  bool is_cause = false;     ///< what follows is blamed on it, whoever makes it fail
-  bool keeps_age = false;    ///< a repair leaves it as old as it was
-  std::string name;          ///< "db-1/disk"
+  SignalId signal = kNone<SignalId>;  ///< true while the mode has not failed; kNone: unused
+  FailureEffect effect = FailureEffect::down;
+  RepairStart repair_start = RepairStart::immediate;
+  double initial_age_s = 0.0;
+  /// Hash of `name`; selects the mode's random numbers.
+  std::uint64_t random_stream = 0;
+  std::uint32_t cause_category = 0;  ///< index into Model::cause_categories
+  bool is_root_cause = false;        ///< counts as the root cause even if a reaction made it fail
+  bool keeps_age = false;            ///< minimal repair: a repair does not reset the age
+  std::string name;                  ///< "component/mode", such as "db-1/disk"
 };
 
 struct Component {
   std::string name;
   std::uint32_t first_mode = 0;
   std::uint32_t mode_count = 0;
-  SignalId signal{};             ///< true while it is up
-  LawId restart = kNone<LawId>;  ///< from the end of a repair until it is up again
+  SignalId signal{};                                    ///< true while the component is up
+  DistributionId restart_time = kNone<DistributionId>;  ///< delay after a repair; kNone: none
   SlotId restart_slot = kNone<SlotId>;
-  /// A reaction may change its clock or make it fail: it is then no independent renewal.
-  bool governed = false;
+  /// True if a reaction may fail or renew the component, or change its operating speed.
+  bool is_controlled = false;
 };
 
-/// True while the weights of its true inputs add up to at least `need`.
+/// A signal that is true while the weights of its true inputs sum to at least `threshold`.
 struct Gate {
-  std::int32_t need = 0;
+  std::int32_t threshold = 0;
   SignalId signal{};
   struct Input {
     SignalId signal{};
@@ -219,156 +246,162 @@ struct Gate {
   std::vector<Input> inputs;
 };
 
+/// A small integer variable of the discrete state, in the range `min` to `max` inclusive.
 struct Cell {
   std::string name;
-  int low = 0;
-  int high = 0;
-  int initial = 0;
-  /// A boolean of its value: that it is `equals`, or that it is not 0.
+  int min = 0;
+  int max = 0;
+  int initial_value = 0;
+  /// A signal that is true while the cell equals `required_value` or, without one, is not 0.
   struct Flag {
     SignalId signal{};
-    std::optional<int> equals;
-    bool of(int value) const { return equals ? value == *equals : value != 0; }
+    std::optional<int> required_value;
+    bool is_true_for(int value) const {
+      return required_value ? value == *required_value : value != 0;
+    }
   };
   std::vector<Flag> flags;
-  /// Where its values are names: value i stands for the i-th of these, from 1; 0 for none.
-  std::vector<ModeId> stands_for;
+  /// For a cell that refers to a failure mode: value i means `mode_by_value[i - 1]`, 0 means none.
+  std::vector<ModeId> mode_by_value;
 };
 
-/// What follows from other signals by a function that no gate can say: who reaches whom, how much
-/// is served. A pure function of the pattern of its inputs, and of nothing else, so that it need
-/// not be computed twice for one pattern.
+/// Derives signals and numbers that a gate cannot express, such as reachability or served load. The
+/// function must depend only on its pattern (the bit vector of inputs): results are cached.
 struct Evaluation {
-  /// Input i is bit i % 64 of word i / 64. Writes one byte for each output, 0 or 1, and each
-  /// number.
+  /// Reads input i from bit i % 64 of `pattern[i / 64]`. Writes 0 or 1 to each of `outputs`, and
+  /// sets each of `numbers`.
   using Function =
       std::function<void(const std::uint64_t* pattern, std::uint8_t* outputs, double* numbers)>;
   std::string name;
   std::vector<SignalId> inputs;
   std::vector<SignalId> outputs;
-  std::uint32_t numbers = 0;  ///< how many it gives beside the outputs; observers are told of them
-  Function value;
+  std::uint32_t number_count = 0;  ///< how many numeric outputs it has
+  Function function;
 
-  std::size_t words() const { return (inputs.size() + 63) / 64; }
+  std::size_t pattern_words() const { return (inputs.size() + 63) / 64; }
 };
 
 struct Timer {
   std::string name;
-  std::uint64_t stream = 0;
+  std::uint64_t random_stream = 0;
   ReactionId owner{};
-  std::string tells;  ///< what its firing means, for people
-  /// It fires by itself, whatever started it: what follows is blamed on it. A false alarm.
-  bool spontaneous = false;
-  std::uint32_t origin = 0;  ///< among those of the model, if it does
+  std::string description;  ///< what the firing means, shown to users
+  /// True if the firing is a root cause itself (a false alarm), whatever started the timer.
+  bool is_spontaneous = false;
+  std::uint32_t cause_category = 0;  ///< index into Model::cause_categories
 };
 
-struct FluidRow {
+struct FluidDefinition {
   std::string name;
-  double floor = 0.0;
-  double ceiling = 0.0;
-  /// Where there is one, a linear fluid holds only what came in within a time drawn from this law,
-  /// at most its level: what a sender that lags so far behind has not sent yet. Each look draws
-  /// anew. Such a level is only ever set to 0.
-  LawId window = kNone<LawId>;
+  double min_level = 0.0;
+  double max_level = 0.0;
+  /// If set, reading this linear fluid returns only the inflow of the last w seconds, capped by the
+  /// level, with w drawn at each read. This models the writes that a lagging sender has not yet
+  /// sent. The level of such a fluid may only be set to 0.
+  DistributionId window = kNone<DistributionId>;
 };
 
-/// A boolean of the model, and who depends on it.
+/// A boolean of the model, and the component, mode, cell, gate or evaluation that produces it.
 struct Signal {
   enum class Kind : std::uint8_t { component, mode, flag, gate, evaluation };
-  struct Parent {
+  struct GateLink {
     std::uint32_t gate = 0;
     std::int32_t weight = 1;
   };
-  /// A place in the pattern of an evaluation.
-  struct Bit {
+  /// The position of a signal in the input pattern of an evaluation.
+  struct PatternBit {
     std::uint32_t evaluation = 0;
     std::uint32_t bit = 0;
   };
   Kind kind = Kind::component;
-  std::uint32_t row = 0;   ///< in the table of its kind; of a flag: its cell
-  std::uint32_t item = 0;  ///< of a flag or an evaluation: which of the row's
-  bool observed = false;
+  std::uint32_t source_index = 0;  ///< index in the Model's table for `kind`; for a flag, its cell
+  std::uint32_t sub_index = 0;     ///< which flag of the cell, or which output of the evaluation
+  bool is_observed = false;
   std::string name;
 };
 
-/// The pattern of an evaluation's inputs, as `value_of(SignalId)` tells them.
+/// Returns the evaluation's inputs as a bit vector, reading each with `value_of(SignalId)`.
 template <class ValueOf>
-std::vector<std::uint64_t> pattern_of(const Evaluation& evaluation, ValueOf value_of) {
-  std::vector<std::uint64_t> pattern(evaluation.words());
+std::vector<std::uint64_t> input_pattern(const Evaluation& evaluation, ValueOf value_of) {
+  std::vector<std::uint64_t> pattern(evaluation.pattern_words());
   for (std::size_t i = 0; i < evaluation.inputs.size(); ++i) {
     if (value_of(evaluation.inputs[i])) pattern[i / 64] |= std::uint64_t{1} << (i % 64);
   }
   return pattern;
 }
 
-/// Lists of several owners in one array.
+/// A list of lists stored in one array: list i is `items[offsets[i]]` up to `offsets[i + 1]`.
 template <class T>
-struct Lists {
-  std::vector<std::uint32_t> begin;
+struct JaggedArray {
+  std::vector<std::uint32_t> offsets;
   std::vector<T> items;
   std::span<const T> operator[](std::size_t i) const {
-    return {items.data() + begin[i], items.data() + begin[i + 1]};
+    return {items.data() + offsets[i], items.data() + offsets[i + 1]};
   }
 };
 
-/// The compiled model: const, shared by all threads. Made by ModelBuilder only.
+/// A compiled model. Built by `ModelBuilder`, then immutable and shared by all threads.
 struct Model {
-  std::vector<LawPtr> laws;
+  std::vector<DistributionPtr> distributions;
   std::vector<Component> components;
   std::vector<Mode> modes;
   std::vector<Gate> gates;
   std::vector<Cell> cells;
-  std::vector<FluidRow> fluids;
-  std::vector<Evaluation> evaluations;  ///< each reads only signals that were made before it
-  std::vector<std::string> measures;
-  /// Sorts of events that others follow from: "hardware", "releases". The first is of what began
-  /// before the run.
-  std::vector<std::string> origins{"before the start"};
-  std::vector<Timer> timers;          ///< their slots follow those of modes and restarts
-  std::vector<ComponentId> restarts;  ///< their slots follow those of modes
+  std::vector<FluidDefinition> fluids;
+  std::vector<Evaluation> evaluations;  ///< each reads only signals created before it
+  std::vector<std::string> measure_names;
+  /// Categories of root causes, such as "hardware" or "releases". Index 0 covers causes that
+  /// precede the run.
+  std::vector<std::string> cause_categories{"before the start"};
+  std::vector<Timer> timers;
+  std::vector<ComponentId> restartable_components;  ///< components that have a restart time
   std::vector<std::uint64_t> restart_streams;
   std::vector<Signal> signals;
   struct NamedReaction {
     std::string name;
-    std::uint64_t stream = 0;
+    std::uint64_t random_stream = 0;
     std::unique_ptr<const Reaction> reaction;
-    bool calendar = false;  ///< goes by the clock alone: it has no transient to wait for
-    bool once = false;      ///< see Watches
+    bool follows_calendar = false;  ///< driven only by the calendar, so it needs no warm-up
+    bool coalesce_wakes = false;    ///< see WatchList::coalesce_wakes
   };
   std::vector<NamedReaction> reactions;
-  /// By law, where there is any: a timer that is started with it stands still until this reaction,
-  /// which wakes then and when the timer ends, sets its speed.
-  std::vector<ReactionId> attendants;
+  /// By distribution: the reaction (a repair crew, say) that sets the speed of timers started with
+  /// that distribution, which are paused until then. kNone or no entry: timers run at once.
+  std::vector<ReactionId> dispatchers;
 
-  Lists<Signal::Parent> parents;      ///< by signal
-  Lists<ReactionId> signal_watchers;  ///< by signal
-  Lists<ReactionId> mode_watchers;    ///< by mode
-  Lists<ReactionId> cell_watchers;    ///< by cell
-  Lists<ReactionId> number_watchers;  ///< by evaluation
-  Lists<Signal::Bit> bits;            ///< by signal: evaluations that read it
-  State initial;                      ///< all up and new, nothing pending
+  JaggedArray<Signal::GateLink> gate_links;  ///< by signal: the gates that read it
+  JaggedArray<ReactionId> signal_watchers;
+  JaggedArray<ReactionId> mode_watchers;
+  JaggedArray<ReactionId> cell_watchers;
+  JaggedArray<ReactionId> number_watchers;       ///< by evaluation
+  JaggedArray<Signal::PatternBit> pattern_bits;  ///< by signal: the evaluations that read it
+  State initial_state;                           ///< all components up and new, no event pending
 
-  const Law& law(LawId id) const { return *laws[index(id)]; }
-  ReactionId attendant(LawId id) const {
-    return index(id) < attendants.size() ? attendants[index(id)] : kNone<ReactionId>;
+  const Distribution& distribution(DistributionId id) const { return *distributions[index(id)]; }
+  ReactionId dispatcher_of(DistributionId id) const {
+    return index(id) < dispatchers.size() ? dispatchers[index(id)] : kNone<ReactionId>;
   }
-  std::size_t slot_count() const { return modes.size() + restarts.size() + timers.size(); }
-  /// Slots are numbered modes first, then restarts, then timers; at one instant they fire in
-  /// that order, and within a class in the order of their numbers.
+  std::size_t slot_count() const {
+    return modes.size() + restartable_components.size() + timers.size();
+  }
+  /// Slots are numbered modes first, then restarts, then timers. Simultaneous events fire in the
+  /// order of their slots.
   SlotId slot(ModeId mode) const { return SlotId(static_cast<std::uint32_t>(mode)); }
   SlotId slot(TimerId timer) const {
-    return SlotId(static_cast<std::uint32_t>(modes.size() + restarts.size() + index(timer)));
+    return SlotId(
+        static_cast<std::uint32_t>(modes.size() + restartable_components.size() + index(timer)));
   }
   std::string slot_name(SlotId slot) const;
-  std::uint32_t origin_of(SlotId slot) const;
-  /// A component that nothing governs: one mode, its own repair, no restart. Its state at a random
-  /// instant is known in closed form.
+  std::uint32_t cause_category_of(SlotId slot) const;
+  /// True if the component alternates between up and down independently of the rest of the model
+  /// (an alternating renewal process), so that its steady state is known in closed form.
   bool is_independent_renewal(const Component& component) const;
-  /// Events per second of simulated time, as far as the means of failures and repairs tell.
-  double event_rate() const;
+  /// Estimates the events per simulated second from the mean lifetimes and repair times.
+  double events_per_s() const;
 };
 
-inline Reading::Reading(const Model& model, const State* plain)
-    : plain_(plain), timer_base_(model.modes.size() + model.restarts.size()) {}
+inline StateView::StateView(const Model& model, const State* direct_state)
+    : direct_state_(direct_state),
+      first_timer_slot_(model.modes.size() + model.restartable_components.size()) {}
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// State: the value that is a run. Copy it and the copy has the same future.
+// State: the complete state of a run, as a value. A copy has the same future as the original.
 #pragma once
 
 #include <cstdint>
@@ -10,85 +10,84 @@ namespace nines {
 
 struct Model;
 
-/// A place in the calendar. It is pending when `law` is not kNone; it fires when its age, which
-/// grows at the slot's speed, has grown by `left_s` since `since_s`. Half a cache line: the loop
-/// touches one of these at every event.
+/// The pending event of a failure mode, restart or timer. It fires `remaining_s / speed` after
+/// `since_s`. Kept to half a cache line, because the event loop touches a slot at every event.
 struct Slot {
-  /// When age and remainder were last brought up to date; for a crossing, when it will fire.
+  /// When `age_s` and `remaining_s` were last updated. For a level crossing, when it will fire.
   double since_s = 0.0;
-  double age_s = 0.0;   ///< at since_s
-  double left_s = 0.0;  ///< work that remained at since_s; for a crossing, the level waited for
-  LawId law = kNone<LawId>;
-  std::uint32_t ordinal = 0;  ///< of the life or repair; of a timer, that of the fault behind it
+  double age_s = 0.0;        ///< as of since_s
+  double remaining_s = 0.0;  ///< as of since_s; for a level crossing, the target level
+  DistributionId distribution = kNone<DistributionId>;
+  /// Index of this draw in the mode's random stream. A timer inherits the index of its root cause.
+  std::uint32_t draw_index = 0;
 
-  bool pending() const { return law != kNone<LawId>; }
+  bool is_pending() const { return distribution != kNone<DistributionId>; }
   bool operator==(const Slot&) const = default;
 };
 
-/// What a slot that is no failure mode's has besides: a restart's or a timer's.
+/// Extra state of a restart's or timer's slot: its cause, and the key of its random numbers.
 struct TimerState {
-  SlotId origin = kNone<SlotId>;   ///< the slot of the fault behind it
-  std::uint64_t event = 0;         ///< the path of the event in which it was last started
-  std::uint64_t path = 0;          ///< its own: where its draw lives, and what follows from it
-  std::uint32_t repeat = 0;        ///< how often it was started in that same event
-  FluidId fluid = kNone<FluidId>;  ///< of a crossing: the fluid waited for
+  SlotId root_cause = kNone<SlotId>;   ///< the slot whose event led to this timer
+  std::uint64_t start_event_hash = 0;  ///< path hash of the event that last started the timer
+  std::uint64_t path_hash = 0;         ///< keys the timer's draw and the draws of its consequences
+  std::uint32_t repeat_count = 0;      ///< earlier starts of the timer within that same event
+  FluidId fluid = kNone<FluidId>;      ///< for a level crossing: the watched fluid
   bool operator==(const TimerState&) const = default;
 };
 
-/// The law of a slot that waits for a fluid to reach a level.
-inline constexpr LawId kCrossing{0xFFFFFFFEU};
+/// The value of `Slot::distribution` while the slot waits for a fluid to reach a level.
+inline constexpr DistributionId kLevelCrossing{0xFFFFFFFEU};
 
-/// When the slot fires if nothing changes; infinite while it stands still or is not pending.
-double fire_time(const Slot& slot, double speed);
+/// Returns when the slot will fire at constant `speed`; infinity if it is paused or not pending.
+double fire_time_s(const Slot& slot, double speed);
 
-/// A quantity that flows between events: at a slope, or towards a target at a rate per second.
-struct Fluid {
+/// The level of a fluid, which changes linearly or relaxes exponentially towards a target.
+struct FluidState {
   enum class Flow : std::uint8_t { linear, relaxing };
-  double level = 0.0;  ///< at since_s
+  double level = 0.0;  ///< as of since_s
   double since_s = 0.0;
-  double slope = 0.0;   ///< linear: units per second
-  double target = 0.0;  ///< relaxing: d level / dt = rate (target - level)
-  double rate = 0.0;
+  double slope_per_s = 0.0;  ///< for Flow::linear
+  double target = 0.0;       ///< for Flow::relaxing: d level / dt = rate_per_s * (target - level)
+  double rate_per_s = 0.0;
   Flow flow = Flow::linear;
-  bool operator==(const Fluid&) const = default;
+  bool operator==(const FluidState&) const = default;
 };
 
-/// From when on how much has flowed into a fluid with a window.
-struct Inflow {
+/// An entry in the inflow history of a fluid that has a window.
+struct InflowChange {
   double since_s = 0.0;
-  double per_s = 0.0;
-  bool operator==(const Inflow&) const = default;
+  double inflow_per_s = 0.0;
+  bool operator==(const InflowChange&) const = default;
 };
 
-/// Everything that changes during a run. Derived parts (signals, counts) are kept up to date by
-/// whoever runs the model, so that reading them costs nothing.
+/// Everything that changes during a run. The simulator or solver keeps the derived fields
+/// (`signal_values`, `gate_sums`) up to date, so reading them is cheap.
 struct State {
-  // Who the run is.
   std::uint32_t run = 0;
-  std::uint64_t branch = 0;  ///< 0 is the trunk; enters every address
+  std::uint64_t branch = 0;  ///< 0 is the trunk; mixed into the address of every random draw
   double now_s = 0.0;
 
-  // The discrete part.
-  std::vector<std::uint8_t> failed;      ///< per mode
-  std::vector<std::uint16_t> down;       ///< per component: how many reasons keep it down
-  std::vector<std::uint8_t> restarting;  ///< per component
-  std::vector<double> operating;         ///< per component: speed of its clock while it is up
+  // The discrete state.
+  std::vector<std::uint8_t> mode_failed;
+  std::vector<std::uint16_t> down_counts;   ///< by component: number of reasons it is down
+  std::vector<std::uint8_t> is_restarting;  ///< by component
+  std::vector<double> operating_speeds;     ///< by component: how fast it ages while up
   std::vector<std::int32_t> cells;
 
   std::vector<Slot> slots;
-  /// Per mode: how many of its lives were cut short by a renewal; empty: none.
-  std::vector<std::uint32_t> renewals;
+  /// By mode: number of lifetimes cut short by `Context::renew`. Empty if there were none.
+  std::vector<std::uint32_t> renewal_counts;
   std::vector<double>
-      ages_s;  ///< of those that repairs do not renew, at the last failure; or empty
-  std::vector<double> speeds;      ///< per slot: how fast its age grows
-  std::vector<TimerState> timers;  ///< per slot that is no mode's
-  std::vector<Fluid> fluids;
-  /// By fluid: of one with a window, what it was told lately, the oldest first; else nothing.
-  std::vector<std::vector<Inflow>> inflows;
+      retained_ages_s;  ///< by mode with `keeps_age`: age at the last failure; may be empty
+  std::vector<double> slot_speeds;
+  std::vector<TimerState> timers;  ///< by slot, starting after the modes' slots
+  std::vector<FluidState> fluids;
+  /// By fluid: its recent changes of inflow, oldest first. Empty for a fluid without a window.
+  std::vector<std::vector<InflowChange>> inflow_histories;
 
-  // Derived.
-  std::vector<std::uint8_t> signal;
-  std::vector<std::int32_t> count;  ///< per gate: sum of the weights of its true inputs
+  // Derived from the fields above.
+  std::vector<std::uint8_t> signal_values;
+  std::vector<std::int32_t> gate_sums;  ///< by gate: total weight of its true inputs
   bool operator==(const State&) const = default;
 };
 

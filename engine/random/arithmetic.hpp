@@ -1,4 +1,4 @@
-// Logarithm and exponential of the trajectory: one value at a time, the same bits as Lanes.
+// Reproducible scalar maths for random draws. `log` and `exp` are bit-identical to `SimdKernels`.
 #pragma once
 
 namespace nines::arithmetic {
@@ -8,8 +8,8 @@ double exp(double x);
 double log1p(double x);
 double expm1(double x);
 
-/// The quantile of the standard normal law. Wichura, "Algorithm AS 241: the percentage points of
-/// the normal distribution", Applied Statistics 37 (1988), PPND16: about 16 digits.
+/// Returns the standard normal quantile to about 16 digits (Wichura, "Algorithm AS 241: the
+/// percentage points of the normal distribution", Applied Statistics 37, 1988; PPND16).
 double normal_quantile(double p);
 
 }  // namespace nines::arithmetic

@@ -1,5 +1,4 @@
-// Composed laws: times that depend on the hour at which they begin, and times that follow
-// one another.
+// Composed distributions: times that depend on when they begin, and sums of consecutive times.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +10,21 @@
 
 namespace nines {
 
-/// A law for some minutes of the week.
-struct HoursPart {
-  std::string hours;  ///< as the language writes them: "mon-fri@08:00-18:00"
-  LawPtr law;
+/// The distribution that applies during part of the week.
+struct WeeklyPeriod {
+  std::string hours;  ///< in topology syntax: "mon-fri@08:00-18:00"
+  DistributionPtr distribution;
 };
-/// `of_minute`: which part holds, by minute from Monday, 00:00. Without a time it is the mixture
-/// that someone sees who begins at a random minute.
-LawPtr by_hours(std::vector<HoursPart> parts, std::vector<std::uint8_t> of_minute);
+/// Returns a time that depends on its start. `period_by_minute` indexes `periods` by minute since
+/// Monday 00:00. Queries without a start time use the mixture for a uniformly random start.
+DistributionPtr by_time_of_week(std::vector<WeeklyPeriod> periods,
+                                std::vector<std::uint8_t> period_by_minute);
 
-/// Until the next of the moments that come every so often, one of them `first_s` after the start of
-/// a run; no time at all if the last one was less than `lasts_s` ago.
-LawPtr until_next(double every_s, double first_s = 0.0, double lasts_s = 0.0);
+/// Returns the wait for the next window. Windows open at `first_s` and every `interval_s` after it,
+/// and last `window_s`. The wait is 0 while a window is open.
+DistributionPtr until_next_window(double interval_s, double first_s = 0.0, double window_s = 0.0);
 
-/// One after the other, independent of each other: at least two.
-LawPtr sum_of(std::vector<LawPtr> parts);
+/// Returns the sum of two or more independent times.
+DistributionPtr sum_of(std::vector<DistributionPtr> terms);
 
 }  // namespace nines

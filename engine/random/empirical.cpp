@@ -1,4 +1,4 @@
-// Laws of measured times: each as likely as the others.
+// The empirical distribution: each measured time is equally likely.
 #include <algorithm>
 #include <cmath>
 #include <iterator>
@@ -12,7 +12,7 @@
 namespace nines {
 namespace {
 
-class Empirical final : public Law {
+class Empirical final : public Distribution {
  public:
   explicit Empirical(std::vector<double> samples) : sorted_(std::move(samples)) {
     std::sort(sorted_.begin(), sorted_.end());
@@ -21,26 +21,28 @@ class Empirical final : public Law {
     return std::accumulate(sorted_.begin(), sorted_.end(), 0.0) / count();
   }
   double cv() const override {
-    double squares = 0.0;
-    for (const double x : sorted_) squares += (x - mean()) * (x - mean());
-    return std::sqrt(squares / count()) / mean();
+    double sum_of_squares = 0.0;
+    for (const double x : sorted_) sum_of_squares += (x - mean()) * (x - mean());
+    return std::sqrt(sum_of_squares / count()) / mean();
   }
-  double cdf(double t) const override { return 1.0 - complement(t); }
-  double complement(double t) const override {
+  double cdf(double t) const override { return 1.0 - survival(t); }
+  double survival(double t) const override {
     return static_cast<double>(sorted_.end() - first_above(t)) / count();
   }
-  double quantile_of_complement(double q) const override { return pick(sorted_.begin(), 1.0 - q); }
+  double inverse_survival(double q) const override {
+    return quantile_from(sorted_.begin(), 1.0 - q);
+  }
   double tail_integral(double t) const override {
     double total = 0.0;
     for (auto it = first_above(t); it != sorted_.end(); ++it) total += *it - t;
     return total / count();
   }
-  double residual(double age, double u) const override {
-    const auto from = first_above(age);
-    return from == sorted_.end() ? 0.0 : pick(from, 1.0 - u) - age;
+  double draw_residual(double age, double u) const override {
+    const auto first = first_above(age);
+    return first == sorted_.end() ? 0.0 : quantile_from(first, 1.0 - u) - age;
   }
   bool has_density() const override { return false; }
-  std::string text() const override {
+  std::string to_string() const override {
     std::string values;
     for (const double x : sorted_) {
       fmt::format_to(std::back_inserter(values), "{}{}s", values.empty() ? "" : " ", x);
@@ -54,18 +56,18 @@ class Empirical final : public Law {
   Iterator first_above(double t) const {
     return std::upper_bound(sorted_.begin(), sorted_.end(), t);
   }
-  /// The smallest sample from `from` on with at least the share p of those samples up to it.
-  double pick(Iterator from, double p) const {
-    const auto n = sorted_.end() - from;
+  /// Returns the p-quantile of the samples from `first` onwards.
+  double quantile_from(Iterator first, double p) const {
+    const auto n = sorted_.end() - first;
     const auto rank = static_cast<std::ptrdiff_t>(std::ceil(p * static_cast<double>(n))) - 1;
-    return *(from + std::clamp<std::ptrdiff_t>(rank, 0, n - 1));
+    return *(first + std::clamp<std::ptrdiff_t>(rank, 0, n - 1));
   }
   std::vector<double> sorted_;
 };
 
 }  // namespace
 
-LawPtr empirical(std::vector<double> samples_s) {
+DistributionPtr empirical(std::vector<double> samples_s) {
   CHECK(!samples_s.empty(), "empirical law without samples");
   return std::make_shared<Empirical>(std::move(samples_s));
 }

@@ -3,11 +3,11 @@
 
 #include <Random123/philox.h>
 
-#include "engine/random/lanes_kernels.hpp"
+#include "engine/random/simd_philox.hpp"
 
 namespace nines {
 
-UnitPair draw_units(std::uint64_t seed, Address address) {
+UniformPair draw_uniforms(std::uint64_t seed, DrawAddress address) {
   const r123::Philox4x32::ctr_type counter = {{address.index, address.run,
                                                static_cast<std::uint32_t>(address.stream),
                                                static_cast<std::uint32_t>(address.stream >> 32)}};
@@ -17,7 +17,7 @@ UnitPair draw_units(std::uint64_t seed, Address address) {
   const auto join = [](std::uint32_t low, std::uint32_t high) {
     return std::uint64_t{low} | std::uint64_t{high} << 32;
   };
-  return {unit_of(join(words[0], words[1])), unit_of(join(words[2], words[3]))};
+  return {to_uniform(join(words[0], words[1])), to_uniform(join(words[2], words[3]))};
 }
 
 }  // namespace nines

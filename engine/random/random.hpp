@@ -1,4 +1,4 @@
-// Addressed randomness: a draw is a pure function of (seed, run, stream, index).
+// Counter-based random numbers: a draw is a pure function of (seed, run, random stream, index).
 #pragma once
 
 #include <cstdint>
@@ -7,27 +7,27 @@
 
 namespace nines {
 
-/// Where a draw lives. The Philox counter is (index, run, low and high half of the stream); the
-/// key is the seed. The stream is the hash of a name and, in a branched state, of the branch.
-struct Address {
+/// Identifies one draw. It forms the Philox counter (index, run, stream), and the seed is the key.
+/// `stream` is the hash of a name, mixed with the branch number in a branch.
+struct DrawAddress {
   std::uint64_t stream = 0;
   std::uint32_t run = 0;
   std::uint32_t index = 0;
 };
 
-/// Two independent numbers in (0, 1), each of 52 bits: the 128 bits of one Philox block. A failure
-/// mode takes the first for a life and the second for the repair that follows it.
-struct UnitPair {
+/// Two independent 52-bit uniform numbers in (0, 1) from one Philox block. A failure mode uses the
+/// first for a lifetime and the second for the repair that follows.
+struct UniformPair {
   double first;
   double second;
 };
 
-/// Philox4x32-10 of Random123 (Salmon et al., SC'11), one block.
-UnitPair draw_units(std::uint64_t seed, Address address);
+/// Computes one block of Philox4x32-10 with Random123 (Salmon et al., SC'11).
+UniformPair draw_uniforms(std::uint64_t seed, DrawAddress address);
 
-/// The stream of a name in a branch; branch 0 is the trunk.
+/// Returns the random stream that replaces `stream` in a branch. Branch 0 is the trunk.
 constexpr std::uint64_t stream_in_branch(std::uint64_t stream, std::uint64_t branch) {
-  return branch == 0 ? stream : mix(stream, branch);
+  return branch == 0 ? stream : hash_mix(stream, branch);
 }
 
 }  // namespace nines

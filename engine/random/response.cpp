@@ -11,117 +11,121 @@
 
 namespace nines {
 
-Queue::Queue(double arrivals, double capacity, int server_count)
-    : arrivals_per_s(arrivals), capacity_per_s(capacity), servers(server_count), waits(1.0) {
-  const double load = arrivals_per_s * servers / capacity_per_s;  // in servers: Erlangs
-  if (saturated()) return;
-  // Erlang's B formula, a^c e^-a / c! / Q(c + 1, a); C follows (Kleinrock 1975, section 3.5).
+MmcQueue::MmcQueue(double arrivals, double capacity, int server_count)
+    : arrivals_per_s(arrivals),
+      capacity_per_s(capacity),
+      servers(server_count),
+      wait_probability(1.0) {
+  const double load = arrivals_per_s * servers / capacity_per_s;  // offered load in erlangs
+  if (is_saturated()) return;
+  // Compute Erlang B = a^c e^-a / c! / Q(c + 1, a), and from it Erlang C (Kleinrock 1975, 3.5).
   const double shape = servers + 1.0;
-  const double blocked =
+  const double blocking_probability =
       boost::math::gamma_p_derivative(shape, load) / boost::math::gamma_q(shape, load);
-  waits = blocked / (1.0 - utilisation() * (1.0 - blocked));
+  wait_probability = blocking_probability / (1.0 - utilisation() * (1.0 - blocking_probability));
 }
 
-double Queue::mean_response_s() const {
-  if (saturated()) return std::numeric_limits<double>::infinity();
-  return waits / (capacity_per_s - arrivals_per_s) + servers / capacity_per_s;
+double MmcQueue::mean_response_s() const {
+  if (is_saturated()) return std::numeric_limits<double>::infinity();
+  return wait_probability / (capacity_per_s - arrivals_per_s) + servers / capacity_per_s;
 }
 
-std::complex<double> Queue::transform(std::complex<double> s) const {
+std::complex<double> MmcQueue::laplace_transform(std::complex<double> s) const {
   const double rate = capacity_per_s / servers;
   const double drain = capacity_per_s - arrivals_per_s;
-  return (1.0 - waits + waits * drain / (drain + s)) * (rate / (rate + s));
+  return (1.0 - wait_probability + wait_probability * drain / (drain + s)) * (rate / (rate + s));
 }
 
-bool ResponseLaw::saturated() const {
-  return std::any_of(stages.begin(), stages.end(), [](const Stage& stage) {
-    return std::any_of(stage.choices.begin(), stage.choices.end(), [](const Stage::Choice& c) {
-      return c.queues && c.weight > 0 && c.queue.saturated();
+bool ResponseDistribution::is_saturated() const {
+  return std::any_of(stages.begin(), stages.end(), [](const QueueStage& stage) {
+    return std::any_of(stage.members.begin(), stage.members.end(), [](const QueueStage::Member& m) {
+      return m.has_queue && m.weight > 0 && m.queue.is_saturated();
     });
   });
 }
 
-double ResponseLaw::mean_s() const {
+double ResponseDistribution::mean_s() const {
   double mean = latency_s;
-  for (const Stage& stage : stages) {
-    for (const Stage::Choice& choice : stage.choices) {
-      if (choice.queues && choice.weight > 0) {
-        mean += choice.weight * choice.queue.mean_response_s();
+  for (const QueueStage& stage : stages) {
+    for (const QueueStage::Member& member : stage.members) {
+      if (member.has_queue && member.weight > 0) {
+        mean += member.weight * member.queue.mean_response_s();
       }
     }
   }
   return mean;
 }
 
-double ResponseLaw::tail(double t_s) const {
+double ResponseDistribution::survival(double t_s) const {
   const double t = t_s - latency_s;
   if (t < 0) return 1.0;
-  const bool queues = std::any_of(stages.begin(), stages.end(), [](const Stage& stage) {
-    return std::any_of(stage.choices.begin(), stage.choices.end(),
-                       [](const Stage::Choice& c) { return c.queues; });
+  const bool any_queue = std::any_of(stages.begin(), stages.end(), [](const QueueStage& stage) {
+    return std::any_of(stage.members.begin(), stage.members.end(),
+                       [](const QueueStage::Member& m) { return m.has_queue; });
   });
-  if (!queues) return 0.0;
-  // At 0 nothing has been served yet, and the method needs t > 0.
-  const double at = std::max(t, 1e-12);
-  const auto of_tail = [this](std::complex<double> s) {
+  if (!any_queue) return 0.0;
+  // The inversion needs t > 0. No request has finished at t = 0, so a tiny t is equivalent.
+  const double positive_t = std::max(t, 1e-12);
+  const auto survival_transform = [this](std::complex<double> s) {
     std::complex<double> product = 1.0;
-    for (const Stage& stage : stages) {
+    for (const QueueStage& stage : stages) {
       std::complex<double> sum = 0.0;
-      for (const Stage::Choice& c : stage.choices) {
-        sum += c.weight * (c.queues ? c.queue.transform(s) : 1.0);
+      for (const QueueStage::Member& m : stage.members) {
+        sum += m.weight * (m.has_queue ? m.queue.laplace_transform(s) : 1.0);
       }
       product *= sum;
     }
     return (1.0 - product) / s;
   };
-  constexpr double kA = 18.4;  // discretisation error below e^-A = 1e-8
+  constexpr double kDamping = 18.4;  // A in the paper: discretisation error < e^-A = 1e-8
   constexpr int kTerms = 15;
   constexpr std::array kBinomial{1.0,   11.0,  55.0,  165.0, 330.0, 462.0,
                                  462.0, 330.0, 165.0, 55.0,  11.0,  1.0};
-  const double scale = std::exp(kA / 2.0) / at;
-  double sum = 0.5 * scale * of_tail(kA / (2.0 * at)).real();
+  const double scale = std::exp(kDamping / 2.0) / positive_t;
+  double sum = 0.5 * scale * survival_transform(kDamping / (2.0 * positive_t)).real();
   double euler = 0.0;
   for (int k = 1; k <= kTerms + static_cast<int>(kBinomial.size()) - 1; ++k) {
-    const std::complex<double> s(kA / (2.0 * at), k * std::numbers::pi / at);
-    sum += (k % 2 == 0 ? 1.0 : -1.0) * scale * of_tail(s).real();
+    const std::complex<double> s(kDamping / (2.0 * positive_t), k * std::numbers::pi / positive_t);
+    sum += (k % 2 == 0 ? 1.0 : -1.0) * scale * survival_transform(s).real();
     if (k >= kTerms) euler += kBinomial[static_cast<std::size_t>(k - kTerms)] * 0x1p-11 * sum;
   }
   return std::clamp(euler, 0.0, 1.0);
 }
 
-std::vector<double> ResponseLaw::content() const {
-  std::vector<double> content{latency_s};
-  for (const Stage& stage : stages) {
-    content.push_back(static_cast<double>(stage.choices.size()));
-    for (const Stage::Choice& c : stage.choices) {
-      content.insert(content.end(), {c.weight, c.queues ? 1.0 : 0.0, c.queue.arrivals_per_s,
-                                     c.queue.capacity_per_s, static_cast<double>(c.queue.servers)});
+std::vector<double> ResponseDistribution::to_vector() const {
+  std::vector<double> values{latency_s};
+  for (const QueueStage& stage : stages) {
+    values.push_back(static_cast<double>(stage.members.size()));
+    for (const QueueStage::Member& m : stage.members) {
+      values.insert(values.end(), {m.weight, m.has_queue ? 1.0 : 0.0, m.queue.arrivals_per_s,
+                                   m.queue.capacity_per_s, static_cast<double>(m.queue.servers)});
     }
   }
-  return content;
+  return values;
 }
 
-ResponseLaw ResponseLaw::of(const std::vector<double>& content) {
-  std::size_t at = 0;
+ResponseDistribution ResponseDistribution::from_vector(const std::vector<double>& values) {
+  std::size_t position = 0;
   const auto next = [&] {
-    if (at == content.size()) throw std::runtime_error("the bytes of a response law are damaged");
-    return content[at++];
+    if (position == values.size())
+      throw std::runtime_error("the bytes of a response law are damaged");
+    return values[position++];
   };
-  ResponseLaw law;
-  law.latency_s = next();
-  while (at < content.size()) {
-    Stage& stage = law.stages.emplace_back();
+  ResponseDistribution distribution;
+  distribution.latency_s = next();
+  while (position < values.size()) {
+    QueueStage& stage = distribution.stages.emplace_back();
     for (double left = next(); left >= 1.0; left -= 1.0) {
-      Stage::Choice& choice = stage.choices.emplace_back();
-      choice.weight = next();
-      choice.queues = next() != 0.0;
+      QueueStage::Member& member = stage.members.emplace_back();
+      member.weight = next();
+      member.has_queue = next() != 0.0;
       const double arrivals_per_s = next();
       const double capacity_per_s = next();
       const int servers = static_cast<int>(next());
-      if (choice.queues) choice.queue = Queue(arrivals_per_s, capacity_per_s, servers);
+      if (member.has_queue) member.queue = MmcQueue(arrivals_per_s, capacity_per_s, servers);
     }
   }
-  return law;
+  return distribution;
 }
 
 }  // namespace nines

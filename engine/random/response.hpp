@@ -1,4 +1,4 @@
-// Response times: queues with Poisson arrivals and exponential service, one after the other.
+// Response times of requests that pass through a series of M/M/c queues.
 #pragma once
 
 #include <complex>
@@ -7,55 +7,55 @@
 
 namespace nines {
 
-/// One queue M/M/c: requests come at `arrivals_per_s`, each of `servers` works at
-/// `capacity_per_s / servers`. Kleinrock, "Queueing Systems", volume 1, 1975, section 3.5.
-struct Queue {
-  Queue() = default;
-  Queue(double arrivals, double capacity, int server_count);
+/// An M/M/c queue: Poisson arrivals, and `servers` exponential servers that share `capacity_per_s`
+/// equally (Kleinrock, "Queueing Systems", volume 1, 1975, section 3.5).
+struct MmcQueue {
+  MmcQueue() = default;
+  MmcQueue(double arrivals, double capacity, int server_count);
 
   double arrivals_per_s = 0.0;
   double capacity_per_s = 0.0;
   int servers = 1;
   /// The probability that a request must wait (Erlang's C formula); 1 if the queue is saturated.
-  double waits = 0.0;
+  double wait_probability = 0.0;
 
   double utilisation() const { return arrivals_per_s / capacity_per_s; }
-  /// As much to do as it can, but for rounding, or more: its queue grows without bound.
-  static bool saturates(double utilisation) { return utilisation >= 1.0 - 1e-9; }
-  bool saturated() const { return saturates(utilisation()); }
-  /// Mean time in the queue and in service, in seconds; infinite if the queue is saturated.
+  /// True if `utilisation` is at least 1, up to rounding: the queue then grows without bound.
+  static bool is_saturating(double utilisation) { return utilisation >= 1.0 - 1e-9; }
+  bool is_saturated() const { return is_saturating(utilisation()); }
+  /// Returns the mean time waiting plus in service; infinity if the queue is saturated.
   double mean_response_s() const;
-  /// Laplace-Stieltjes transform of that time; the queue must not be saturated.
-  std::complex<double> transform(std::complex<double> s) const;
+  /// Returns the Laplace-Stieltjes transform of the response time. Must not be saturated.
+  std::complex<double> laplace_transform(std::complex<double> s) const;
 };
 
-/// Members of a group among which a request is dealt out: to each with its weight.
-struct Stage {
-  struct Choice {
-    double weight = 1.0;  ///< they add up to 1
-    bool queues = false;  ///< false: served in no time
-    Queue queue;
+/// One stage of a request's path. The request goes to one of the members, chosen by weight.
+struct QueueStage {
+  struct Member {
+    double weight = 1.0;     ///< the weights of a stage sum to 1
+    bool has_queue = false;  ///< false: serves instantly
+    MmcQueue queue;
   };
-  std::vector<Choice> choices;
+  std::vector<Member> members;
 };
 
-/// The time of a request through stages in a row, in one state of the system.
-struct ResponseLaw {
-  std::vector<Stage> stages;
-  double latency_s = 0.0;  ///< of the network, there and back
+/// The response time of a request that passes all stages in turn, in one state of the system.
+struct ResponseDistribution {
+  std::vector<QueueStage> stages;
+  double latency_s = 0.0;  ///< network round trip
 
-  bool saturated() const;
-  /// In seconds; infinite if a queue is saturated.
+  bool is_saturated() const;
+  /// Returns infinity if any queue is saturated.
   double mean_s() const;
-  /// P(time > t_s), t_s >= 0; to about 1e-8, by the Euler method of numerical inversion (Abate,
-  /// Whitt, "Numerical inversion of Laplace transforms of probability distributions", ORSA
-  /// Journal on Computing 7, 1995). Waiting times of the stages are taken as independent, which
-  /// is exact for queues in a row fed by a Poisson stream (Burke, Reich).
-  double tail(double t_s) const;
-  /// Equal exactly if two laws are.
-  std::vector<double> content() const;
-  /// The law of such a content. Throws std::runtime_error if it is none.
-  static ResponseLaw of(const std::vector<double>& content);
+  /// Returns P(response time > t_s) to about 1e-8, by Euler inversion (Abate and Whitt, "Numerical
+  /// inversion of Laplace transforms of probability distributions", ORSA Journal on Computing 7,
+  /// 1995). Treats the stages as independent, which is exact for queues in series with Poisson
+  /// arrivals (Burke; Reich).
+  double survival(double t_s) const;
+  /// Serialises the parameters. Two distributions are equal exactly if their vectors are.
+  std::vector<double> to_vector() const;
+  /// Inverts `to_vector`. Throws std::runtime_error if `values` is truncated.
+  static ResponseDistribution from_vector(const std::vector<double>& values);
 };
 
 }  // namespace nines

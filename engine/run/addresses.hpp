@@ -1,5 +1,5 @@
-// Where each draw of a run lives, and how slots move through time: shared by both simulators, so
-// that they follow one contract. No cache, queue or batch here.
+// Assigns each random draw of a run its address (see random.hpp), and ages slots. `Simulator` and
+// the tests' reference simulator share this code, so that they produce the same events.
 #pragma once
 
 #include <cstdint>
@@ -10,54 +10,56 @@
 
 namespace nines {
 
-/// What an event follows from, for the addresses of the draws made in consequence.
-struct Chain {
-  SlotId origin = kNone<SlotId>;     ///< the slot of the fault or repair at its root
-  std::uint32_t origin_ordinal = 0;  ///< of that life or repair; the index of every draw
-  std::uint64_t path = 0;            ///< tells this event from all others of that root
+/// The cause of an event. It determines the addresses of all draws that the event leads to.
+struct CausalChain {
+  SlotId root_cause = kNone<SlotId>;  ///< slot of the failure or repair that began the chain
+  /// Index of the root lifetime or repair in its random stream. All draws in the chain use it.
+  std::uint32_t draw_index = 0;
+  std::uint64_t path_hash = 0;  ///< distinguishes events with the same root cause
 };
 
-/// The chain that a failure or repair of a mode begins.
-Chain chain_of_mode(const Model& model, ModeId mode, std::uint32_t ordinal, bool repaired);
-/// The chain that goes on when a timer or restart fires.
-Chain chain_of_timer(const Model& model, const State& state, SlotId slot);
+/// Returns the chain that begins with a failure or repair of `mode`.
+CausalChain chain_of_mode(const Model& model, ModeId mode, std::uint32_t draw_index,
+                          bool is_repair);
+/// Returns the chain that continues when the timer or restart in `slot` fires.
+CausalChain chain_of_timer(const Model& model, const State& state, SlotId slot);
 
-/// Notes for a timer or restart which event starts it.
-void address_slot(const Model& model, State& state, SlotId slot, const Chain& chain);
+/// Records that `chain` starts the timer or restart in `slot`, which fixes the address of its draw.
+void assign_draw_address(const Model& model, State& state, SlotId slot, const CausalChain& chain);
 
-/// The uniform number of a pending slot: of a mode by its ordinal (first half of the block for a
-/// life, second for a repair), of a timer or restart by the event that started it.
-double slot_unit(const Model& model, std::uint64_t seed, const State& state, SlotId slot);
+/// Returns the uniform number for a slot's draw. A mode's is addressed by its `draw_index`, and a
+/// timer's or restart's by the event that started it.
+double slot_uniform(const Model& model, std::uint64_t seed, const State& state, SlotId slot);
 
-/// In place of such a number: how far a cycle has come that began when the timer of that slot went
-/// off, or was due. None: it is over.
-std::optional<double> unit_in_step(const State& state, SlotId since, double cycle_s);
+/// Returns the elapsed fraction of a cycle that began when the timer in `since` fired or was due,
+/// for use in place of a uniform number. Returns nullopt if that cycle is over.
+std::optional<double> cycle_phase(const State& state, SlotId since, double cycle_s);
 
-/// The uniform number of the `nth` choice or drawn earning of one reaction in one event.
-double choice_unit(std::uint64_t seed, const State& state, std::uint64_t reaction_stream,
-                   const Chain& chain, std::uint32_t nth);
+/// Returns the uniform number for one of a reaction's choices or random rewards within an event.
+double choice_uniform(std::uint64_t seed, const State& state, std::uint64_t reaction_stream,
+                      const CausalChain& chain, std::uint32_t draw_number);
 
-/// How a mode begins: the first life given its age or, in equilibrium, what a random instant of
-/// an endless past shows of an independent renewal.
-struct FirstPhase {
-  bool failed = false;
+/// A mode's state at time 0: up, at its initial age. In an equilibrium start, an independent
+/// renewal is instead drawn from its stationary distribution.
+struct InitialPhase {
+  bool has_failed = false;
   double age_s = 0.0;
-  double left_s = 0.0;
+  double remaining_s = 0.0;
 };
-FirstPhase first_phase(const Model& model, std::uint64_t seed, const State& state, ModeId mode,
-                       bool equilibrium);
+InitialPhase draw_initial_phase(const Model& model, std::uint64_t seed, const State& state,
+                                ModeId mode, bool equilibrium);
 
-/// Brings age and remainder of a pending slot up to date.
-void move_to(Slot& slot, double speed, double now_s);
+/// Updates a pending slot's age and remaining time to `now_s`.
+void advance_slot(Slot& slot, double speed, double now_s);
 
-/// Whether what follows from a mode is blamed on it, and not on another of its kind that failed
-/// with it.
-bool is_new_cause(const Model& model, ModeId mode, SlotId origin);
+/// True if `mode`, failed by a reaction, becomes the root cause: it has `is_root_cause`, and the
+/// current `root_cause` is not such a mode.
+bool is_new_root_cause(const Model& model, ModeId mode, SlotId root_cause);
 
-/// Adds the life that ends now to the age of a mode that repairs do not renew.
-void note_age(const Model& model, State& state, std::size_t mode);
+/// Adds the lifetime that ends now to the retained age of a mode with `keeps_age`.
+void retain_age(const Model& model, State& state, std::size_t mode);
 
-/// The index that a uniform number picks, with probabilities in proportion to the weights.
-std::size_t pick(std::span<const double> weights, double u);
+/// Maps the uniform number `u` to an index, with probability proportional to its weight.
+std::size_t pick_weighted(std::span<const double> weights, double u);
 
 }  // namespace nines

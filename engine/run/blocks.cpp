@@ -19,17 +19,15 @@
 namespace nines {
 namespace {
 
-/// TBB passes work from thread to thread with synchronisation of its own, which the thread
-/// sanitizer does not see, because the library is not built with it. This tells it: what was done
-/// before a stage is visible in the stage, and what a stage did is visible to those that begin
-/// after its end. Stages that run at the same time stay unordered, so that races between them are
-/// found.
-class Handover {
+/// Tells ThreadSanitizer about TBB's synchronisation, which it cannot see because the library is
+/// not instrumented. A pipeline stage happens after all stages that ended before it began.
+/// Concurrent stages stay unordered, so races between them are still found.
+class TsanSync {
  public:
-  Handover() { acquire(); }
-  ~Handover() { release(); }
-  Handover(const Handover&) = delete;
-  Handover& operator=(const Handover&) = delete;
+  TsanSync() { acquire(); }
+  ~TsanSync() { release(); }
+  TsanSync(const TsanSync&) = delete;
+  TsanSync& operator=(const TsanSync&) = delete;
 
   static void acquire() {
 #ifdef __SANITIZE_THREAD__
@@ -43,81 +41,83 @@ class Handover {
   }
 
  private:
-  [[maybe_unused]] static inline char tag = 0;  ///< only its address counts
+  [[maybe_unused]] static inline char sync_tag = 0;  ///< only its address is used
 };
 
 }  // namespace
 
-std::uint64_t next_look(std::uint64_t blocks) { return std::max(blocks + 1, (blocks * 5 + 3) / 4); }
+std::uint64_t next_precision_check(std::uint64_t blocks) {
+  return std::max(blocks + 1, (blocks * 5 + 3) / 4);
+}
 
 BlocksOutcome run_blocks(const BlocksPlan& plan,
                          const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
-                         const std::function<void(const Summary&, std::uint32_t)>& merge,
-                         const std::function<bool(std::uint64_t)>& enough) {
-  const std::uint64_t blocks = (plan.runs + kRunsPerBlock - 1) / kRunsPerBlock;
+                         const std::function<void(const BlockSummary&, std::uint32_t)>& merge,
+                         const std::function<bool(std::uint64_t)>& is_precise_enough) {
+  const std::uint64_t blocks = (plan.max_runs + kRunsPerBlock - 1) / kRunsPerBlock;
   const unsigned threads = plan.threads == 0 ? usable_cores() : plan.threads;
 
-  // Cancelled: no more work is wanted, also not that under way.
+  // Cancellation also aborts the blocks that are in progress.
   Deadline deadline(plan.interrupted, plan.time_limit_s);
   oneapi::tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
-  std::uint64_t next = 0;    // of the serial input stage
-  std::uint64_t merged = 0;  // of the serial output stage
-  // Runs that go on from earlier ones are looked at where one plan for all would be.
-  const std::uint64_t before = plan.first_run / kRunsPerBlock;
-  std::uint64_t look = next_look(0);
-  while (look <= before) look = next_look(look);
+  std::uint64_t next_block = 0;     // used only by the serial input stage
+  std::uint64_t merged_blocks = 0;  // used only by the serial output stage
+  // When resuming, check precision at the same block counts as an uninterrupted plan would.
+  const std::uint64_t earlier_blocks = plan.first_run / kRunsPerBlock;
+  std::uint64_t next_check = next_precision_check(0);
+  while (next_check <= earlier_blocks) next_check = next_precision_check(next_check);
   bool prefix_ended = false;
-  bool precise = false;
+  bool is_precise = false;
   BlocksOutcome outcome;
 
   namespace tbb = oneapi::tbb;
-  // At most so many blocks are under way, and they are consecutive, so each has a place of its own.
-  std::vector<SimulatedBlock> under_way(static_cast<std::size_t>(threads) * 4);
+  // A ring buffer: the blocks in flight are consecutive, and never more than its size.
+  std::vector<SimulatedBlock> in_flight(static_cast<std::size_t>(threads) * 4);
   const auto produce = [&](tbb::flow_control& control) -> std::uint64_t {
-    const Handover handover;
-    if (next == blocks || deadline.cancelled()) control.stop();
-    return next++;
+    const TsanSync tsan_sync;
+    if (next_block == blocks || deadline.cancelled()) control.stop();
+    return next_block++;
   };
   const auto simulate = [&](std::uint64_t block) -> std::uint64_t {
-    const Handover handover;
+    const TsanSync tsan_sync;
     auto& worker = workers.local();
     if (!worker) worker = make_worker();
     const std::uint64_t first = block * kRunsPerBlock;
     const auto count =
-        static_cast<std::uint32_t>(std::min<std::uint64_t>(kRunsPerBlock, plan.runs - first));
-    under_way[block % under_way.size()] = worker->block(
+        static_cast<std::uint32_t>(std::min<std::uint64_t>(kRunsPerBlock, plan.max_runs - first));
+    in_flight[block % in_flight.size()] = worker->simulate_block(
         static_cast<std::uint32_t>(plan.first_run + first), count, deadline.cancelled());
     return block;
   };
   const auto collect = [&](std::uint64_t block) {
-    const Handover handover;
-    const SimulatedBlock done = std::move(under_way[block % under_way.size()]);
+    const TsanSync tsan_sync;
+    const SimulatedBlock finished = std::move(in_flight[block % in_flight.size()]);
     if (prefix_ended) return;
-    if (done.summary) merge(*done.summary, done.runs);
-    outcome.runs += done.runs;
-    if (outcome.runs < std::min((block + 1) * kRunsPerBlock, plan.runs)) {
+    if (finished.summary) merge(*finished.summary, finished.runs);
+    outcome.runs += finished.runs;
+    if (outcome.runs < std::min((block + 1) * kRunsPerBlock, plan.max_runs)) {
       prefix_ended = true;
       return;
     }
-    ++merged;
-    if (before + merged == look) {
-      look = next_look(look);
-      if (enough(outcome.runs)) {
+    ++merged_blocks;
+    if (earlier_blocks + merged_blocks == next_check) {
+      next_check = next_precision_check(next_check);
+      if (is_precise_enough(outcome.runs)) {
         prefix_ended = true;
-        precise = true;
+        is_precise = true;
         deadline.cancel();
       }
     }
   };
 
   std::exception_ptr failure;
-  Handover::release();
+  TsanSync::release();
   try {
-    const tbb::global_control allow(tbb::global_control::max_allowed_parallelism, threads);
+    const tbb::global_control thread_limit(tbb::global_control::max_allowed_parallelism, threads);
     tbb::task_arena arena(static_cast<int>(threads));
     arena.execute([&] {
       tbb::parallel_pipeline(
-          under_way.size(),
+          in_flight.size(),
           tbb::make_filter<void, std::uint64_t>(tbb::filter_mode::serial_in_order, produce) &
               tbb::make_filter<std::uint64_t, std::uint64_t>(tbb::filter_mode::parallel, simulate) &
               tbb::make_filter<std::uint64_t, void>(tbb::filter_mode::serial_in_order, collect));
@@ -125,13 +125,13 @@ BlocksOutcome run_blocks(const BlocksPlan& plan,
   } catch (...) {
     failure = std::current_exception();
   }
-  Handover::acquire();
+  TsanSync::acquire();
   if (failure) std::rethrow_exception(failure);
-  // A limit that struck after the last block was merged has cut nothing off.
-  outcome.stopped_by = precise                                       ? StoppedBy::precision
-                       : merged == blocks                            ? StoppedBy::runs
-                       : deadline.struck() == Deadline::Struck::time ? StoppedBy::time
-                                                                     : StoppedBy::interrupt;
+  // A time limit or interrupt that came after the last block was merged does not count.
+  outcome.stop_reason = is_precise                                          ? StopReason::precision
+                        : merged_blocks == blocks                           ? StopReason::run_limit
+                        : deadline.reason() == Deadline::Reason::time_limit ? StopReason::time_limit
+                                                                            : StopReason::interrupt;
   return outcome;
 }
 

@@ -1,4 +1,4 @@
-// Runs in numbered blocks on all cores; summaries merge in the order of the blocks.
+// Simulates runs in numbered blocks on all cores, and merges their summaries in block order.
 #pragma once
 
 #include <atomic>
@@ -9,56 +9,56 @@
 
 namespace nines {
 
-/// Block b holds the runs 64 b … 64 b + 63: the unit of work, of checkpointing and distribution.
+/// Block b holds runs 64 b to 64 b + 63. Work is scheduled, stored and distributed by block.
 inline constexpr std::uint32_t kRunsPerBlock = 64;
 
-/// What one block found out. The owner knows the true type.
-class Summary {
+/// The results of one block. The caller of `run_blocks` downcasts it to the worker's own type.
+class BlockSummary {
  public:
-  virtual ~Summary() = default;
+  virtual ~BlockSummary() = default;
 };
 
-/// A block that was simulated, or as many of its first runs as had ended when it was cancelled.
+/// A simulated block. If it was cancelled, it covers only the runs that had finished.
 struct SimulatedBlock {
-  std::unique_ptr<Summary> summary;  ///< null: no run has ended
+  std::unique_ptr<BlockSummary> summary;  ///< null if no run finished
   std::uint32_t runs = 0;
 };
 
-/// Simulates blocks; each thread has its own.
+/// Simulates blocks. Each thread has its own worker.
 class BlockWorker {
  public:
   virtual ~BlockWorker() = default;
-  /// Runs `first_run` … `first_run + count - 1`, or fewer if `cancelled` becomes true meanwhile:
-  /// that block is then the worker's last.
-  virtual SimulatedBlock block(std::uint32_t first_run, std::uint32_t count,
-                               const std::atomic<bool>& cancelled) = 0;
+  /// Simulates `count` runs starting at `first_run`. Stops early if `cancelled` becomes true, and
+  /// the worker must not be used again after that.
+  virtual SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
+                                        const std::atomic<bool>& cancelled) = 0;
 };
 
 struct BlocksPlan {
-  std::uint64_t runs = 0;                          ///< at most so many
-  std::uint64_t first_run = 0;                     ///< from which on
-  unsigned threads = 0;                            ///< 0: as many as there are usable cores
-  const std::atomic<bool>* interrupted = nullptr;  ///< set from outside: Ctrl-C
+  std::uint64_t max_runs = 0;
+  std::uint64_t first_run = 0;
+  unsigned threads = 0;                            ///< 0: all usable cores
+  const std::atomic<bool>* interrupted = nullptr;  ///< set by Ctrl-C; may be null
   std::optional<double> time_limit_s;
 };
 
-enum class StoppedBy : std::uint8_t { runs, precision, time, interrupt };
+enum class StopReason : std::uint8_t { run_limit, precision, time_limit, interrupt };
 
 struct BlocksOutcome {
   std::uint64_t runs = 0;
-  StoppedBy stopped_by = StoppedBy::runs;
+  StopReason stop_reason = StopReason::run_limit;
 };
 
-/// Runs blocks on threads. `merge` is called in the order of the blocks, by one thread at a time.
-/// `enough` is asked at block counts that grow by a quarter, and stops everything when it says so;
-/// what later blocks have found is then dropped, so that the result does not depend on the number
-/// of threads. A stop by time or interruption keeps the longest prefix of finished runs.
+/// Simulates blocks in parallel. Calls `merge` in block order, from one thread at a time. Calls
+/// `is_precise_enough` whenever the block count has grown by a quarter; if it returns true, later
+/// blocks are discarded, so the result does not depend on the number of threads. A time limit or
+/// interrupt keeps the longest unbroken sequence of finished runs.
 BlocksOutcome run_blocks(const BlocksPlan& plan,
                          const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
-                         const std::function<void(const Summary&, std::uint32_t runs)>& merge,
-                         const std::function<bool(std::uint64_t runs)>& enough);
+                         const std::function<void(const BlockSummary&, std::uint32_t runs)>& merge,
+                         const std::function<bool(std::uint64_t runs)>& is_precise_enough);
 
-/// The next block count after `blocks` at which `enough` is asked: 1, 2, 3, 4, 5, 7, 9, 12, …
-std::uint64_t next_look(std::uint64_t blocks);
+/// Returns the block count of the next precision check after `blocks`: 1, 2, 3, 4, 5, 7, 9, 12, …
+std::uint64_t next_precision_check(std::uint64_t blocks);
 
 }  // namespace nines

@@ -1,20 +1,22 @@
-// The arithmetic of fluids: where a level stands, and when it will reach another.
+// Fluid arithmetic: the level at a given time, and the time at which a level is reached.
 #pragma once
 
 #include "engine/contract/model.hpp"
 
 namespace nines {
 
-/// The level at a time at or after `since_s`, between floor and ceiling.
-double level_at(const Fluid& fluid, const FluidRow& row, double t_s);
+/// Returns the level at `time_s` >= `fluid.since_s`, clamped to the fluid's range.
+double level_at(const FluidState& fluid, const FluidDefinition& definition, double time_s);
 
-/// What came into a fluid with a window within the last `window_s`.
-double held_within(const State& state, FluidId id, const FluidRow& row, double window_s);
-/// Keeps the history of such a fluid, when it is told to flow otherwise or to be empty.
-void note_inflow(State& state, FluidId id, const FluidRow& row);
-void forget_inflow(State& state, FluidId id, const FluidRow& row);
+/// Returns the inflow of the last `window_s` seconds, capped by the current level.
+double inflow_within(const State& state, FluidId id, const FluidDefinition& definition,
+                     double window_s);
+/// Appends the current flow to a windowed fluid's history. `reset_inflow_history` clears it first.
+void record_inflow(State& state, FluidId id, const FluidDefinition& definition);
+void reset_inflow_history(State& state, FluidId id, const FluidDefinition& definition);
 
-/// The first time at or after `now_s` at which the level is `level`; infinite if never.
-double crossing_time(const Fluid& fluid, const FluidRow& row, double level, double now_s);
+/// Returns the first time >= `now_s` at which the fluid is at `level`; infinity if never.
+double crossing_time_s(const FluidState& fluid, const FluidDefinition& definition, double level,
+                       double now_s);
 
 }  // namespace nines

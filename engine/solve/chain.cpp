@@ -5,126 +5,129 @@
 
 namespace nines {
 
-Rates Rates::transposed() const {
-  Rates result;
-  const std::size_t n = rows();
-  result.begin.assign(n + 1, 0);
-  for (const StateId to : other) ++result.begin[to + 1];
-  for (std::size_t i = 0; i < n; ++i) result.begin[i + 1] += result.begin[i];
-  result.other.resize(other.size());
+RateMatrix RateMatrix::transposed() const {
+  RateMatrix result;
+  const std::size_t n = row_count();
+  result.row_start.assign(n + 1, 0);
+  for (const StateId to : column) ++result.row_start[to + 1];
+  for (std::size_t i = 0; i < n; ++i) result.row_start[i + 1] += result.row_start[i];
+  result.column.resize(column.size());
   result.rate.resize(rate.size());
-  std::vector<std::uint64_t> cursor(result.begin.begin(), result.begin.end() - 1);
+  std::vector<std::uint64_t> cursor(result.row_start.begin(), result.row_start.end() - 1);
   for (std::size_t i = 0; i < n; ++i) {
-    for (std::uint64_t e = begin[i]; e < begin[i + 1]; ++e) {
-      const std::uint64_t at = cursor[other[e]]++;
-      result.other[at] = static_cast<StateId>(i);
-      result.rate[at] = rate[e];
+    for (std::uint64_t e = row_start[i]; e < row_start[i + 1]; ++e) {
+      const std::uint64_t position = cursor[column[e]]++;
+      result.column[position] = static_cast<StateId>(i);
+      result.rate[position] = rate[e];
     }
   }
   return result;
 }
 
-Vector MarkovChain::exits() const {
-  Vector exits(size(), 0.0);
+Vector MarkovChain::exit_rates() const {
+  Vector rates(size(), 0.0);
   for (std::size_t i = 0; i < size(); ++i) {
-    for (const double rate : out[i].rate) exits[i] += rate;
+    for (const double rate : outgoing[i].rate) rates[i] += rate;
   }
-  return exits;
+  return rates;
 }
 
-MarkovChain restarted(const MarkovChain& chain, const std::vector<std::uint8_t>& stop) {
+MarkovChain with_restarts(const MarkovChain& chain,
+                          const std::vector<std::uint8_t>& restart_states) {
   MarkovChain result;
   result.initial = chain.initial;
   for (std::size_t i = 0; i < chain.size(); ++i) {
-    if (stop[i] == 0) {
-      const Rates::Row row = chain.out[i];
-      for (std::size_t e = 0; e < row.size(); ++e) result.out.add(row.other[e], row.rate[e]);
+    if (restart_states[i] == 0) {
+      const RateMatrix::Row row = chain.outgoing[i];
+      for (std::size_t e = 0; e < row.size(); ++e) result.outgoing.add(row.column[e], row.rate[e]);
     } else {
       for (const auto& [state, probability] : chain.initial) {
-        if (state != i) result.out.add(state, probability);
+        if (state != i) result.outgoing.add(state, probability);
       }
     }
-    result.out.end_row();
+    result.outgoing.end_row();
   }
   return result;
 }
 
-MarkovChain stopped(const MarkovChain& chain, const std::vector<std::uint8_t>& stop) {
+MarkovChain with_absorbing_states(const MarkovChain& chain,
+                                  const std::vector<std::uint8_t>& absorbing) {
   MarkovChain result;
   result.initial = chain.initial;
   for (std::size_t i = 0; i < chain.size(); ++i) {
-    const Rates::Row row = chain.out[i];
-    for (std::size_t e = 0; stop[i] == 0 && e < row.size(); ++e) {
-      result.out.add(row.other[e], row.rate[e]);
+    const RateMatrix::Row row = chain.outgoing[i];
+    for (std::size_t e = 0; absorbing[i] == 0 && e < row.size(); ++e) {
+      result.outgoing.add(row.column[e], row.rate[e]);
     }
-    result.out.end_row();
+    result.outgoing.end_row();
   }
   return result;
 }
 
-ClosedClasses closed_classes(const MarkovChain& chain) {
-  constexpr std::uint32_t kUnseen = std::numeric_limits<std::uint32_t>::max();
+ClosedClasses find_closed_classes(const MarkovChain& chain) {
+  constexpr std::uint32_t kUnvisited = std::numeric_limits<std::uint32_t>::max();
   const std::size_t n = chain.size();
   ClosedClasses result;
-  result.of_state.assign(n, -1);
-  std::vector<std::uint32_t> number(n, kUnseen);
-  std::vector<std::uint32_t> low(n, 0);
+  result.class_of_state.assign(n, -1);
+  std::vector<std::uint32_t> discovery_index(n, kUnvisited);
+  std::vector<std::uint32_t> low_link(n, 0);
   std::vector<std::uint8_t> on_stack(n, 0);
   std::vector<StateId> stack;
   struct Frame {
     StateId state;
     std::uint64_t edge;
   };
-  std::vector<Frame> open;
-  std::uint32_t next = 0;
+  std::vector<Frame> dfs_stack;
+  std::uint32_t next_index = 0;
   const auto enter = [&](StateId state) {
-    number[state] = low[state] = next++;
+    discovery_index[state] = low_link[state] = next_index++;
     stack.push_back(state);
     on_stack[state] = 1;
-    open.push_back({state, chain.out.begin[state]});
+    dfs_stack.push_back({state, chain.outgoing.row_start[state]});
   };
   for (StateId root = 0; root < n; ++root) {
-    if (number[root] != kUnseen) continue;
+    if (discovery_index[root] != kUnvisited) continue;
     enter(root);
-    while (!open.empty()) {
-      Frame& frame = open.back();
+    while (!dfs_stack.empty()) {
+      Frame& frame = dfs_stack.back();
       const StateId state = frame.state;
-      if (frame.edge < chain.out.begin[state + 1]) {
-        const StateId to = chain.out.other[frame.edge++];
-        if (number[to] == kUnseen) {
+      if (frame.edge < chain.outgoing.row_start[state + 1]) {
+        const StateId to = chain.outgoing.column[frame.edge++];
+        if (discovery_index[to] == kUnvisited) {
           enter(to);
         } else if (on_stack[to] != 0) {
-          low[state] = std::min(low[state], number[to]);
+          low_link[state] = std::min(low_link[state], discovery_index[to]);
         }
         continue;
       }
-      open.pop_back();
-      if (!open.empty()) {
-        low[open.back().state] = std::min(low[open.back().state], low[state]);
+      dfs_stack.pop_back();
+      if (!dfs_stack.empty()) {
+        low_link[dfs_stack.back().state] =
+            std::min(low_link[dfs_stack.back().state], low_link[state]);
       }
-      if (low[state] != number[state]) continue;
-      // A component is complete: is it closed?
+      if (low_link[state] != discovery_index[state]) continue;
+      // Pop the strongly connected component, then check whether any transition leaves it.
       std::size_t first = stack.size();
       do {
         --first;
         on_stack[stack[first]] = 0;
       } while (stack[first] != state);
-      bool closed = true;
-      // Marked with its number while it is looked at, so that membership is a comparison.
-      const auto mark = static_cast<std::int32_t>(result.count);
-      for (std::size_t k = first; k < stack.size(); ++k) result.of_state[stack[k]] = mark;
-      for (std::size_t k = first; closed && k < stack.size(); ++k) {
-        for (const StateId to : chain.out[stack[k]].other) {
-          if (result.of_state[to] != mark) {
-            closed = false;
+      bool is_closed = true;
+      // Assign the class id provisionally, so that testing membership is one comparison.
+      const auto class_id = static_cast<std::int32_t>(result.count);
+      for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = class_id;
+      for (std::size_t k = first; is_closed && k < stack.size(); ++k) {
+        for (const StateId to : chain.outgoing[stack[k]].column) {
+          if (result.class_of_state[to] != class_id) {
+            is_closed = false;
             break;
           }
         }
       }
-      if (closed) {
+      if (is_closed) {
         ++result.count;
       } else {
-        for (std::size_t k = first; k < stack.size(); ++k) result.of_state[stack[k]] = -1;
+        for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = -1;
       }
       stack.resize(first);
     }

@@ -1,4 +1,4 @@
-// A Markov chain in continuous time: states, rates between them, where it begins.
+// A continuous-time Markov chain (CTMC): transition rates and an initial distribution.
 #pragma once
 
 #include <cstddef>
@@ -11,57 +11,57 @@ namespace nines {
 
 using StateId = std::uint32_t;
 
-/// Rates of one state to others, or from others to it: row by row in one array.
-struct Rates {
-  std::vector<std::uint64_t> begin{0};  ///< by row; one more than there are rows
-  std::vector<StateId> other;
+/// A sparse matrix of transition rates, in compressed sparse row (CSR) form.
+struct RateMatrix {
+  std::vector<std::uint64_t> row_start{0};  ///< offsets into `column` and `rate`, plus the end
+  std::vector<StateId> column;
   std::vector<double> rate;
 
   struct Row {
-    std::span<const StateId> other;
+    std::span<const StateId> column;
     std::span<const double> rate;
-    std::size_t size() const { return other.size(); }
+    std::size_t size() const { return column.size(); }
   };
-  std::size_t rows() const { return begin.size() - 1; }
+  std::size_t row_count() const { return row_start.size() - 1; }
   Row operator[](std::size_t row) const {
-    const auto from = static_cast<std::ptrdiff_t>(begin[row]);
-    const auto count = static_cast<std::size_t>(begin[row + 1] - begin[row]);
-    return {{other.data() + from, count}, {rate.data() + from, count}};
+    const auto offset = static_cast<std::ptrdiff_t>(row_start[row]);
+    const auto count = static_cast<std::size_t>(row_start[row + 1] - row_start[row]);
+    return {{column.data() + offset, count}, {rate.data() + offset, count}};
   }
-  void add(StateId to, double per_s) {
-    other.push_back(to);
-    rate.push_back(per_s);
+  void add(StateId to, double rate_per_s) {
+    column.push_back(to);
+    rate.push_back(rate_per_s);
   }
-  void end_row() { begin.push_back(other.size()); }
-  /// The same rates by their other end.
-  Rates transposed() const;
+  void end_row() { row_start.push_back(column.size()); }
+  RateMatrix transposed() const;
 };
 
 struct MarkovChain {
-  Rates out;                                        ///< per second, no loops
-  std::vector<std::pair<StateId, double>> initial;  ///< probabilities
-  std::size_t size() const { return out.rows(); }
-  /// The rate at which each state is left.
-  std::vector<double> exits() const;
+  RateMatrix outgoing;                              ///< the generator without its diagonal, in 1/s
+  std::vector<std::pair<StateId, double>> initial;  ///< initial distribution: (state, probability)
+  std::size_t size() const { return outgoing.row_count(); }
+  std::vector<double> exit_rates() const;
 };
 
-/// A probability, or an expected time, for each state.
+/// A dense vector of values, such as a probability or an expected time for each state.
 using Vector = std::vector<double>;
 
-/// The same chain, but that from every state where `stop` is not 0 it begins anew at once: such
-/// states are left with rate 1 towards `initial`. What enters them in the long run, per second and
-/// per unit of probability elsewhere, tells of first passages (renewal theory).
-MarkovChain restarted(const MarkovChain& chain, const std::vector<std::uint8_t>& stop);
+/// Returns a copy of `chain` in which each state flagged in `restart_states` jumps to the initial
+/// distribution at rate 1/s. By renewal theory, its steady state gives the mean first-passage time
+/// to the flagged states and the probability of reaching each of them first.
+MarkovChain with_restarts(const MarkovChain& chain,
+                          const std::vector<std::uint8_t>& restart_states);
 
-/// The same chain, standing still in every state where `stop` is not 0.
-MarkovChain stopped(const MarkovChain& chain, const std::vector<std::uint8_t>& stop);
+/// Returns a copy of `chain` in which the states flagged in `absorbing` have no outgoing rates.
+MarkovChain with_absorbing_states(const MarkovChain& chain,
+                                  const std::vector<std::uint8_t>& absorbing);
 
-/// The closed classes: sets of states that, once entered, are not left; each state's number, or
-/// -1 for those that are left for good. By Tarjan's algorithm (SIAM J. Computing 1, 1972).
+/// The closed communicating classes of a chain, found by Tarjan's algorithm (SIAM J. Computing 1,
+/// 1972). `class_of_state` is -1 for a transient state.
 struct ClosedClasses {
-  std::vector<std::int32_t> of_state;
+  std::vector<std::int32_t> class_of_state;
   std::size_t count = 0;
 };
-ClosedClasses closed_classes(const MarkovChain& chain);
+ClosedClasses find_closed_classes(const MarkovChain& chain);
 
 }  // namespace nines

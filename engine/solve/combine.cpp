@@ -12,486 +12,507 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/interrupted.hpp"
-#include "engine/run/memo.hpp"
+#include "engine/run/evaluation_cache.hpp"
 
 namespace nines {
 namespace {
 
-enum class Said : char { open = 0, no = 1, yes = 2 };
+enum class GoalValue : char { unknown = 0, no = 1, yes = 2 };
 
-/// What is known after some modules. The first byte is what is known of the goal; then comes, for
-/// each gate, the weight that is true and the weight that is open (kDone and 0 for one that is
-/// decided or matters no more), and for each evaluation how many of its inputs are open and which
-/// of the others are true (zeros once it is decided or matters no more).
-using Known = std::string;
-constexpr std::int32_t kDone = -1;
+/// The packed state after some leaves have been assigned. Byte 0 is the `GoalValue`. Each gate then
+/// has the weights of its true and of its undecided inputs; each evaluation has the number of its
+/// undecided inputs and a bit for each true one. A decided or irrelevant gate holds (kDecided, 0),
+/// and such an evaluation holds zeros, so that equivalent states compare equal.
+using PartialState = std::string;
+constexpr std::int32_t kDecided = -1;
 
-class Frontier {
+/// Propagates leaf values through the gates and evaluations on which one goal depends.
+class GoalEvaluator {
  public:
   struct Goal {
-    SignalId signal = kNone<SignalId>;              ///< this or
-    EvaluationId evaluation = kNone<EvaluationId>;  ///< that
+    SignalId signal = kNone<SignalId>;              ///< kNone if the goal is an evaluation
+    EvaluationId evaluation = kNone<EvaluationId>;  ///< kNone if the goal is a signal
   };
 
-  Frontier(const Model& model, Goal goal) : model_(model), goal_(goal) {
-    gate_at_.assign(model.gates.size(), kNot);
-    evaluation_at_.assign(model.evaluations.size(), kNot);
+  GoalEvaluator(const Model& model, Goal goal) : model_(model), goal_(goal) {
+    gate_offset_.assign(model.gates.size(), kNoOffset);
+    evaluation_offset_.assign(model.evaluations.size(), kNoOffset);
     is_leaf_.assign(model.signals.size(), 0);
-    matters_.assign(model.signals.size(), 0);
+    is_relevant_.assign(model.signals.size(), 0);
     if (goal.signal != kNone<SignalId>) {
-      find(goal.signal);
+      collect_inputs(goal.signal);
     } else {
-      find_evaluation(index(goal.evaluation));
+      collect_evaluation(index(goal.evaluation));
     }
-    size_ = 1;
+    state_bytes_ = 1;
     for (const std::size_t g : gates_) {
-      gate_at_[g] = size_;
-      size_ += 2 * sizeof(std::int32_t);
+      gate_offset_[g] = state_bytes_;
+      state_bytes_ += 2 * sizeof(std::int32_t);
     }
     for (const std::size_t e : evaluations_) {
-      evaluation_at_[e] = size_;
-      size_ += sizeof(std::int32_t) + model.evaluations[e].words() * sizeof(std::uint64_t);
-      memos_.emplace(e, Memo(model.evaluations[e]));
+      evaluation_offset_[e] = state_bytes_;
+      state_bytes_ +=
+          sizeof(std::int32_t) + model.evaluations[e].pattern_words() * sizeof(std::uint64_t);
+      memos_.emplace(e, EvaluationCache(model.evaluations[e]));
     }
-    in_order_ = gates_and_evaluations();
+    top_down_nodes_ = sort_nodes_top_down();
   }
 
   const std::vector<SignalId>& leaves() const { return leaves_; }
   bool has_evaluations() const { return !evaluations_.empty(); }
 
-  Known begin() {
-    Known known(size_, 0);
+  PartialState initial_state() {
+    PartialState state(state_bytes_, 0);
     for (const std::size_t g : gates_) {
-      std::int32_t open = 0;
-      for (const Gate::Input& input : model_.gates[g].inputs) open += input.weight;
-      put(known, gate_at_[g] + sizeof open, open);
+      std::int32_t undecided_weight = 0;
+      for (const Gate::Input& input : model_.gates[g].inputs) undecided_weight += input.weight;
+      store(state, gate_offset_[g] + sizeof undecided_weight, undecided_weight);
     }
     for (const std::size_t e : evaluations_) {
-      put(known, evaluation_at_[e], static_cast<std::int32_t>(model_.evaluations[e].inputs.size()));
+      store(state, evaluation_offset_[e],
+            static_cast<std::int32_t>(model_.evaluations[e].inputs.size()));
     }
-    // Gates that need nothing, or more than there is.
-    for (const std::size_t g : gates_) settle_gate(known, g);
+    // Decide the gates whose threshold is 0 or exceeds their total input weight.
+    for (const std::size_t g : gates_) try_decide_gate(state, g);
     for (const std::size_t e : evaluations_) {
-      if (model_.evaluations[e].inputs.empty()) settle_evaluation(known, e);
+      if (model_.evaluations[e].inputs.empty()) decide_evaluation(state, e);
     }
-    return known;
+    return state;
   }
 
-  static Said said(const Known& known) { return static_cast<Said>(known[0]); }
+  static GoalValue goal_value(const PartialState& state) {
+    return static_cast<GoalValue>(state[0]);
+  }
 
-  void learn(Known& known, SignalId signal, bool value) {
-    if (goal_.signal == signal) known[0] = static_cast<char>(value ? Said::yes : Said::no);
-    for (const Signal::Parent parent : model_.parents[index(signal)]) {
-      const std::size_t at = gate_at_[parent.gate];
-      if (at == kNot) continue;
-      const auto open = get<std::int32_t>(known, at + sizeof(std::int32_t));
-      if (open == 0) continue;  // decided, or of no matter
-      put(known, at + sizeof(std::int32_t), open - parent.weight);
-      if (value) put(known, at, get<std::int32_t>(known, at) + parent.weight);
-      settle_gate(known, parent.gate);
+  void assign_signal(PartialState& state, SignalId signal, bool value) {
+    if (goal_.signal == signal)
+      state[0] = static_cast<char>(value ? GoalValue::yes : GoalValue::no);
+    for (const Signal::GateLink parent : model_.gate_links[index(signal)]) {
+      const std::size_t offset = gate_offset_[parent.gate];
+      if (offset == kNoOffset) continue;
+      const auto undecided = load<std::int32_t>(state, offset + sizeof(std::int32_t));
+      if (undecided == 0) continue;  // the gate is decided or irrelevant
+      store(state, offset + sizeof(std::int32_t), undecided - parent.weight);
+      if (value) store(state, offset, load<std::int32_t>(state, offset) + parent.weight);
+      try_decide_gate(state, parent.gate);
     }
-    for (const Signal::Bit bit : model_.bits[index(signal)]) {
-      const std::size_t at = evaluation_at_[bit.evaluation];
-      if (at == kNot) continue;
-      const auto open = get<std::int32_t>(known, at);
-      if (open == 0) continue;
+    for (const Signal::PatternBit bit : model_.pattern_bits[index(signal)]) {
+      const std::size_t offset = evaluation_offset_[bit.evaluation];
+      if (offset == kNoOffset) continue;
+      const auto missing = load<std::int32_t>(state, offset);
+      if (missing == 0) continue;
       if (value) {
-        const std::size_t word = at + sizeof open + bit.bit / 64 * sizeof(std::uint64_t);
-        put(known, word, get<std::uint64_t>(known, word) | std::uint64_t{1} << (bit.bit % 64));
+        const std::size_t word = offset + sizeof missing + bit.bit / 64 * sizeof(std::uint64_t);
+        store(state, word, load<std::uint64_t>(state, word) | std::uint64_t{1} << (bit.bit % 64));
       }
-      put(known, at, open - 1);
-      if (open == 1) settle_evaluation(known, bit.evaluation);
+      store(state, offset, missing - 1);
+      if (missing == 1) decide_evaluation(state, bit.evaluation);
     }
   }
 
-  /// Forgets what the goal does not depend on any more.
-  void forget(Known& known) {
-    for (const SignalId signal : mattered_) matters_[index(signal)] = 0;
-    mattered_.clear();
+  /// Clears the gates and evaluations that can no longer affect the goal.
+  void drop_irrelevant(PartialState& state) {
+    for (const SignalId signal : relevant_signals_) is_relevant_[index(signal)] = 0;
+    relevant_signals_.clear();
     const auto mark = [&](SignalId signal) {
-      matters_[index(signal)] = 1;
-      mattered_.push_back(signal);
+      is_relevant_[index(signal)] = 1;
+      relevant_signals_.push_back(signal);
     };
-    if (goal_.signal != kNone<SignalId> && said(known) == Said::open) mark(goal_.signal);
-    for (const Node& node : in_order_) {
+    if (goal_.signal != kNone<SignalId> && goal_value(state) == GoalValue::unknown)
+      mark(goal_.signal);
+    for (const LogicNode& node : top_down_nodes_) {
       if (node.is_gate) {
-        const std::size_t at = gate_at_[node.row];
-        if (get<std::int32_t>(known, at + sizeof(std::int32_t)) == 0) continue;
-        if (matters_[index(model_.gates[node.row].signal)] == 0) {
-          put(known, at, kDone);
-          put(known, at + sizeof(std::int32_t), std::int32_t{0});
+        const std::size_t offset = gate_offset_[node.table_index];
+        if (load<std::int32_t>(state, offset + sizeof(std::int32_t)) == 0) continue;
+        if (is_relevant_[index(model_.gates[node.table_index].signal)] == 0) {
+          store(state, offset, kDecided);
+          store(state, offset + sizeof(std::int32_t), std::int32_t{0});
           continue;
         }
-        for (const SignalId input : node.inner) mark(input);
+        for (const SignalId input : node.derived_inputs) mark(input);
       } else {
-        const Evaluation& evaluation = model_.evaluations[node.row];
-        const std::size_t at = evaluation_at_[node.row];
-        if (get<std::int32_t>(known, at) == 0) continue;
-        const bool asked = index(goal_.evaluation) == node.row ||
-                           std::any_of(evaluation.outputs.begin(), evaluation.outputs.end(),
-                                       [&](SignalId s) { return matters_[index(s)] != 0; });
-        if (asked) {
-          for (const SignalId input : node.inner) mark(input);
+        const Evaluation& evaluation = model_.evaluations[node.table_index];
+        const std::size_t offset = evaluation_offset_[node.table_index];
+        if (load<std::int32_t>(state, offset) == 0) continue;
+        const bool is_needed = index(goal_.evaluation) == node.table_index ||
+                               std::any_of(evaluation.outputs.begin(), evaluation.outputs.end(),
+                                           [&](SignalId s) { return is_relevant_[index(s)] != 0; });
+        if (is_needed) {
+          for (const SignalId input : node.derived_inputs) mark(input);
           continue;
         }
-        std::fill(
-            known.begin() + static_cast<std::ptrdiff_t>(at),
-            known.begin() + static_cast<std::ptrdiff_t>(at + sizeof(std::int32_t) +
-                                                        evaluation.words() * sizeof(std::uint64_t)),
-            char{0});
+        std::fill(state.begin() + static_cast<std::ptrdiff_t>(offset),
+                  state.begin() + static_cast<std::ptrdiff_t>(offset + sizeof(std::int32_t) +
+                                                              evaluation.pattern_words() *
+                                                                  sizeof(std::uint64_t)),
+                  char{0});
       }
     }
   }
 
-  /// Whether an evaluation that is still open reads this leaf itself, and so keeps its value.
-  bool keeps(const Known& known, SignalId leaf) const {
-    const auto& bits = model_.bits[index(leaf)];
-    return std::any_of(bits.begin(), bits.end(), [&](const Signal::Bit& bit) {
-      const std::size_t at = evaluation_at_[bit.evaluation];
-      return at != kNot && get<std::int32_t>(known, at) > 0;
+  /// Returns true if `leaf` is a direct input of an undecided evaluation, which stores its value.
+  bool stores_leaf(const PartialState& state, SignalId leaf) const {
+    const auto& bits = model_.pattern_bits[index(leaf)];
+    return std::any_of(bits.begin(), bits.end(), [&](const Signal::PatternBit& bit) {
+      const std::size_t offset = evaluation_offset_[bit.evaluation];
+      return offset != kNoOffset && load<std::int32_t>(state, offset) > 0;
     });
   }
 
-  /// Of a goal that is an evaluation: what it says, once all is known; none before.
+  /// Returns the numeric outputs of the goal evaluation if it was decided since the last call.
   std::optional<std::span<const double>> take_outcome() {
-    if (!outcome_) return std::nullopt;
-    outcome_ = false;
-    return std::span<const double>(numbers_);
+    if (!has_outcome_) return std::nullopt;
+    has_outcome_ = false;
+    return std::span<const double>(outcome_numbers_);
   }
 
  private:
-  static constexpr std::size_t kNot = static_cast<std::size_t>(-1);
-  struct Node {
+  static constexpr std::size_t kNoOffset = static_cast<std::size_t>(-1);
+  struct LogicNode {
     bool is_gate;
-    std::size_t row;
-    std::size_t made;                  ///< a signal's number: what reads it was made later
-    std::vector<SignalId> inner = {};  ///< inputs that are gates or outputs themselves
+    std::size_t table_index;
+    std::size_t signal_index;                   ///< greater than the signal index of any input
+    std::vector<SignalId> derived_inputs = {};  ///< inputs that are not leaves
   };
 
   template <class T>
-  static T get(const Known& known, std::size_t at) {
+  static T load(const PartialState& state, std::size_t offset) {
     T value;
-    std::memcpy(&value, known.data() + at, sizeof value);
+    std::memcpy(&value, state.data() + offset, sizeof value);
     return value;
   }
   template <class T>
-  static void put(Known& known, std::size_t at, T value) {
-    std::memcpy(known.data() + at, &value, sizeof value);
+  static void store(PartialState& state, std::size_t offset, T value) {
+    std::memcpy(state.data() + offset, &value, sizeof value);
   }
 
-  void find(SignalId id) {
-    std::vector<SignalId> open{id};
-    while (!open.empty()) {
-      const SignalId at = open.back();
-      open.pop_back();
-      const Signal& signal = model_.signals[index(at)];
+  void collect_inputs(SignalId id) {
+    std::vector<SignalId> stack{id};
+    while (!stack.empty()) {
+      const SignalId current = stack.back();
+      stack.pop_back();
+      const Signal& signal = model_.signals[index(current)];
       if (signal.kind == Signal::Kind::gate) {
-        if (gate_at_[signal.row] != kNot) continue;
-        gate_at_[signal.row] = 0;
-        gates_.push_back(signal.row);
-        const auto& inputs = model_.gates[signal.row].inputs;
+        if (gate_offset_[signal.source_index] != kNoOffset) continue;
+        gate_offset_[signal.source_index] = 0;
+        gates_.push_back(signal.source_index);
+        const auto& inputs = model_.gates[signal.source_index].inputs;
         for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
-          open.push_back(input->signal);
+          stack.push_back(input->signal);
         }
       } else if (signal.kind == Signal::Kind::evaluation) {
-        find_evaluation(signal.row);
-      } else if (is_leaf_[index(at)]++ == 0) {
-        leaves_.push_back(at);
+        collect_evaluation(signal.source_index);
+      } else if (is_leaf_[index(current)]++ == 0) {
+        leaves_.push_back(current);
       }
     }
   }
 
-  void find_evaluation(std::size_t row) {
-    if (evaluation_at_[row] != kNot) return;
-    evaluation_at_[row] = 0;
-    evaluations_.push_back(row);
-    for (const SignalId input : model_.evaluations[row].inputs) find(input);
+  void collect_evaluation(std::size_t table_index) {
+    if (evaluation_offset_[table_index] != kNoOffset) return;
+    evaluation_offset_[table_index] = 0;
+    evaluations_.push_back(table_index);
+    for (const SignalId input : model_.evaluations[table_index].inputs) collect_inputs(input);
   }
 
-  std::vector<Node> gates_and_evaluations() const {
-    std::vector<Node> nodes;
+  std::vector<LogicNode> sort_nodes_top_down() const {
+    std::vector<LogicNode> nodes;
     for (const std::size_t g : gates_) nodes.push_back({true, g, index(model_.gates[g].signal)});
     for (const std::size_t e : evaluations_) {
       const auto& outputs = model_.evaluations[e].outputs;
       nodes.push_back({false, e, outputs.empty() ? model_.signals.size() : index(outputs.front())});
     }
-    std::sort(nodes.begin(), nodes.end(),
-              [](const Node& a, const Node& b) { return a.made > b.made; });
-    for (Node& node : nodes) {
+    std::sort(nodes.begin(), nodes.end(), [](const LogicNode& a, const LogicNode& b) {
+      return a.signal_index > b.signal_index;
+    });
+    for (LogicNode& node : nodes) {
       const auto add = [&](SignalId input) {
         const Signal::Kind kind = model_.signals[index(input)].kind;
         if (kind == Signal::Kind::gate || kind == Signal::Kind::evaluation) {
-          node.inner.push_back(input);
+          node.derived_inputs.push_back(input);
         }
       };
       if (node.is_gate) {
-        for (const Gate::Input& input : model_.gates[node.row].inputs) add(input.signal);
+        for (const Gate::Input& input : model_.gates[node.table_index].inputs) add(input.signal);
       } else {
-        for (const SignalId input : model_.evaluations[node.row].inputs) add(input);
+        for (const SignalId input : model_.evaluations[node.table_index].inputs) add(input);
       }
     }
     return nodes;
   }
 
-  void settle_gate(Known& known, std::size_t g) {
-    const std::size_t at = gate_at_[g];
-    const auto sum = get<std::int32_t>(known, at);
-    const auto open = get<std::int32_t>(known, at + sizeof sum);
-    if (sum == kDone) return;
-    const std::int32_t need = model_.gates[g].need;
-    const bool yes = sum >= need;
-    if (!yes && sum + open >= need) return;
-    put(known, at, kDone);
-    put(known, at + sizeof sum, std::int32_t{0});
-    learn(known, model_.gates[g].signal, yes);
+  void try_decide_gate(PartialState& state, std::size_t g) {
+    const std::size_t offset = gate_offset_[g];
+    const auto true_weight = load<std::int32_t>(state, offset);
+    const auto undecided_weight = load<std::int32_t>(state, offset + sizeof true_weight);
+    if (true_weight == kDecided) return;
+    const std::int32_t threshold = model_.gates[g].threshold;
+    const bool is_met = true_weight >= threshold;
+    if (!is_met && true_weight + undecided_weight >= threshold) return;
+    store(state, offset, kDecided);
+    store(state, offset + sizeof true_weight, std::int32_t{0});
+    assign_signal(state, model_.gates[g].signal, is_met);
   }
 
-  void settle_evaluation(Known& known, std::size_t e) {
+  void decide_evaluation(PartialState& state, std::size_t e) {
     const Evaluation& evaluation = model_.evaluations[e];
-    const std::size_t at = evaluation_at_[e] + sizeof(std::int32_t);
-    Memo& memo = memos_.at(e);
-    for (std::size_t w = 0; w < evaluation.words(); ++w) {
-      memo.pattern()[w] = get<std::uint64_t>(known, at + w * sizeof(std::uint64_t));
-      put(known, at + w * sizeof(std::uint64_t), std::uint64_t{0});
+    const std::size_t offset = evaluation_offset_[e] + sizeof(std::int32_t);
+    EvaluationCache& memo = memos_.at(e);
+    for (std::size_t w = 0; w < evaluation.pattern_words(); ++w) {
+      memo.pattern()[w] = load<std::uint64_t>(state, offset + w * sizeof(std::uint64_t));
+      store(state, offset + w * sizeof(std::uint64_t), std::uint64_t{0});
     }
-    const Memo::Outcome outcome = memo.look_up();
+    const EvaluationCache::Result outcome = memo.look_up();
     if (index(goal_.evaluation) == e) {
-      outcome_ = true;
-      numbers_.assign(outcome.numbers, outcome.numbers + evaluation.numbers);
+      has_outcome_ = true;
+      outcome_numbers_.assign(outcome.numbers, outcome.numbers + evaluation.number_count);
       return;
     }
-    const std::vector<std::uint64_t> bits(outcome.bits,
-                                          outcome.bits + evaluation.outputs.size() / 64 + 1);
+    const std::vector<std::uint64_t> bits(outcome.output_bits,
+                                          outcome.output_bits + evaluation.outputs.size() / 64 + 1);
     for (std::size_t i = 0; i < evaluation.outputs.size(); ++i) {
-      learn(known, evaluation.outputs[i], ((bits[i / 64] >> (i % 64)) & 1U) != 0);
+      assign_signal(state, evaluation.outputs[i], ((bits[i / 64] >> (i % 64)) & 1U) != 0);
     }
   }
 
   const Model& model_;
   Goal goal_;
   std::vector<std::size_t> gates_, evaluations_;
-  std::vector<std::size_t> gate_at_, evaluation_at_;  ///< in Known; kNot: not in the closure
-  std::vector<SignalId> leaves_;                      ///< as a walk from the goal meets them
+  /// Byte offsets in a `PartialState`; kNoOffset if the goal does not depend on the node.
+  std::vector<std::size_t> gate_offset_, evaluation_offset_;
+  std::vector<SignalId> leaves_;  ///< in depth-first order from the goal
   std::vector<std::uint8_t> is_leaf_;
-  std::vector<Node> in_order_;
-  std::map<std::size_t, Memo> memos_;
-  std::size_t size_ = 0;
-  std::vector<std::uint8_t> matters_;  ///< by signal
-  std::vector<SignalId> mattered_;     ///< of which that is so
-  bool outcome_ = false;
-  std::vector<double> numbers_;
+  std::vector<LogicNode> top_down_nodes_;
+  std::map<std::size_t, EvaluationCache> memos_;
+  std::size_t state_bytes_ = 0;
+  std::vector<std::uint8_t> is_relevant_;   ///< by signal: can still affect the goal
+  std::vector<SignalId> relevant_signals_;  ///< the signals flagged in `is_relevant_`
+  bool has_outcome_ = false;
+  std::vector<double> outcome_numbers_;
 };
 
-/// A module, as far as one goal sees it.
-struct Seen {
+/// A module's marginal, restricted to the leaves on which one goal depends.
+struct Projection {
   std::vector<SignalId> leaves;
-  std::vector<Aspect::Pattern> patterns;
-  std::vector<Aspect::Turn> turns;
+  std::vector<ModuleMarginal::LeafPattern> patterns;
+  std::vector<ModuleMarginal::Transition> transitions;
 };
 
-/// Patterns that differ only in leaves that do not matter become one.
-Seen seen_by(const Frontier& frontier, const Aspect& aspect, const std::vector<std::size_t>& rank) {
-  Seen seen;
+/// Drops the leaves that the goal does not depend on, and merges patterns that become equal.
+Projection project(const GoalEvaluator& evaluator, const ModuleMarginal& marginal,
+                   const std::vector<std::size_t>& rank) {
+  Projection projected;
   std::vector<std::size_t> columns;
-  for (std::size_t i = 0; i < aspect.leaves.size(); ++i) {
-    if (rank[index(aspect.leaves[i])] < frontier.leaves().size()) columns.push_back(i);
+  for (std::size_t i = 0; i < marginal.leaves.size(); ++i) {
+    if (rank[index(marginal.leaves[i])] < evaluator.leaves().size()) columns.push_back(i);
   }
-  for (const std::size_t i : columns) seen.leaves.push_back(aspect.leaves[i]);
-  std::map<std::string, std::uint32_t> number;
-  std::vector<std::uint32_t> of;
-  for (const Aspect::Pattern& pattern : aspect.patterns) {
+  for (const std::size_t i : columns) projected.leaves.push_back(marginal.leaves[i]);
+  std::map<std::string, std::uint32_t> index_of;
+  std::vector<std::uint32_t> new_index;
+  for (const ModuleMarginal::LeafPattern& pattern : marginal.patterns) {
     std::vector<std::uint8_t> values;
     for (const std::size_t i : columns) values.push_back(pattern.values[i]);
-    const auto [it, fresh] = number.emplace(std::string(values.begin(), values.end()),
-                                            static_cast<std::uint32_t>(number.size()));
-    if (fresh) seen.patterns.push_back({values, 0.0});
-    seen.patterns[it->second].probability += pattern.probability;
-    of.push_back(it->second);
+    const auto [it, inserted] = index_of.emplace(std::string(values.begin(), values.end()),
+                                                 static_cast<std::uint32_t>(index_of.size()));
+    if (inserted) projected.patterns.push_back({values, 0.0});
+    projected.patterns[it->second].probability += pattern.probability;
+    new_index.push_back(it->second);
   }
-  std::map<std::pair<std::uint32_t, std::uint32_t>, double> turns;
-  for (const Aspect::Turn& turn : aspect.turns) {
-    if (of[turn.from] != of[turn.to]) turns[{of[turn.from], of[turn.to]}] += turn.per_s;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, double> flux;
+  for (const ModuleMarginal::Transition& t : marginal.transitions) {
+    if (new_index[t.from] != new_index[t.to])
+      flux[{new_index[t.from], new_index[t.to]}] += t.frequency_per_s;
   }
-  for (const auto& [ends, per_s] : turns) seen.turns.push_back({ends.first, ends.second, per_s});
-  return seen;
+  for (const auto& [ends, per_s] : flux)
+    projected.transitions.push_back({ends.first, ends.second, per_s});
+  return projected;
 }
 
-/// The modules in the order in which a walk from the goal meets their first leaves. What no module
-/// tells of stays as it is at the start, as one more of them.
-std::vector<Seen> in_order(const Model& model, const Frontier& frontier, const Aspects& aspects) {
-  std::vector<std::size_t> rank(model.signals.size(), frontier.leaves().size());
-  for (std::size_t i = 0; i < frontier.leaves().size(); ++i) {
-    rank[index(frontier.leaves()[i])] = i;
+/// Projects the marginals and orders them by their first leaf in a depth-first walk from the goal.
+/// Leaves that are in no module form one extra module, fixed at their initial values.
+std::vector<Projection> project_in_walk_order(const Model& model, const GoalEvaluator& evaluator,
+                                              const MarginalIndex& marginals) {
+  std::vector<std::size_t> rank(model.signals.size(), evaluator.leaves().size());
+  for (std::size_t i = 0; i < evaluator.leaves().size(); ++i) {
+    rank[index(evaluator.leaves()[i])] = i;
   }
-  std::vector<Seen> result;
-  std::set<const Aspect*> known;
-  Seen still;
-  still.patterns.push_back({{}, 1.0});
-  std::size_t still_at = 0;
-  for (const SignalId leaf : frontier.leaves()) {
-    if (const Aspect* const aspect = aspects.that_tells(leaf)) {
-      if (known.insert(aspect).second) result.push_back(seen_by(frontier, *aspect, rank));
+  std::vector<Projection> result;
+  std::set<const ModuleMarginal*> visited;
+  Projection constants;
+  constants.patterns.push_back({{}, 1.0});
+  std::size_t constants_at = 0;
+  for (const SignalId leaf : evaluator.leaves()) {
+    if (const ModuleMarginal* const marginal = marginals.find_by_leaf(leaf)) {
+      if (visited.insert(marginal).second) result.push_back(project(evaluator, *marginal, rank));
       continue;
     }
-    if (still.leaves.empty()) still_at = result.size();
-    still.leaves.push_back(leaf);
-    still.patterns[0].values.push_back(model.initial.signal[index(leaf)]);
+    if (constants.leaves.empty()) constants_at = result.size();
+    constants.leaves.push_back(leaf);
+    constants.patterns[0].values.push_back(model.initial_state.signal_values[index(leaf)]);
   }
-  if (!still.leaves.empty()) {
-    result.insert(result.begin() + static_cast<std::ptrdiff_t>(still_at), std::move(still));
+  if (!constants.leaves.empty()) {
+    result.insert(result.begin() + static_cast<std::ptrdiff_t>(constants_at), std::move(constants));
   }
   return result;
 }
 
-[[noreturn]] void refuse(std::size_t most) {
+[[noreturn]] void throw_too_many(std::size_t max_states) {
   throw TooManyCombinations(
-      fmt::format("more combinations of independent parts than are looked at ({})", most));
+      fmt::format("more combinations of independent parts than are looked at ({})", max_states));
 }
 
-void check_size(std::size_t size, std::size_t most) {
-  if (size > most) refuse(most);
+void check_size(std::size_t size, std::size_t max_states) {
+  if (size > max_states) throw_too_many(max_states);
 }
 
-/// What is known once a module says a pattern.
-Known after(Frontier& frontier, Known known, const Seen& module, std::size_t pattern) {
+/// Returns `state` after assigning the leaves of `module` the values of one of its patterns.
+PartialState apply_pattern(GoalEvaluator& evaluator, PartialState state, const Projection& module,
+                           std::size_t pattern) {
   const std::vector<std::uint8_t>& values = module.patterns[pattern].values;
   for (std::size_t i = 0; i < module.leaves.size(); ++i) {
-    frontier.learn(known, module.leaves[i], values[i] != 0);
+    evaluator.assign_signal(state, module.leaves[i], values[i] != 0);
   }
-  frontier.forget(known);
-  return known;
+  evaluator.drop_irrelevant(state);
+  return state;
 }
 
-/// The patterns with the fewest and the most leaves that are true, of those that occur.
-std::pair<std::size_t, std::size_t> extremes(const Seen& module) {
+/// Returns the patterns with the fewest and the most true leaves, among those with probability > 0.
+std::pair<std::size_t, std::size_t> worst_and_best_patterns(const Projection& module) {
   std::size_t worst = module.patterns.size();
   std::size_t best = worst;
-  const auto true_in = [&](std::size_t k) {
+  const auto count_true = [&](std::size_t k) {
     const std::vector<std::uint8_t>& values = module.patterns[k].values;
     return std::count_if(values.begin(), values.end(), [](std::uint8_t v) { return v != 0; });
   };
   for (std::size_t k = 0; k < module.patterns.size(); ++k) {
     if (!(module.patterns[k].probability > 0)) continue;
-    if (worst == module.patterns.size() || true_in(k) < true_in(worst)) worst = k;
-    if (best == module.patterns.size() || true_in(k) > true_in(best)) best = k;
+    if (worst == module.patterns.size() || count_true(k) < count_true(worst)) worst = k;
+    if (best == module.patterns.size() || count_true(k) > count_true(best)) best = k;
   }
   return {worst, best};
 }
 
-/// Refuses at once what would end with too many states in any case. Modules are counted whose
-/// values an open evaluation keeps while the goal is open, with all of them at their worst and with
-/// all at their best. Gates only rise with their inputs, so the goal is open for everything between
-/// the two: k such modules make 2^k states.
-void refuse_in_advance(Frontier& frontier, const Known& begin, const std::vector<Seen>& modules,
-                       std::size_t most) {
-  if (!frontier.has_evaluations()) return;
-  Known low = begin;
-  Known high = begin;
-  std::size_t states = 1;
-  for (const Seen& module : modules) {
-    const auto [worst, best] = extremes(module);
+/// Throws early if `max_states` is sure to be exceeded. Counts the modules whose values an
+/// undecided evaluation stores while the goal is undecided with all of them at their worst and at
+/// their best. Gates are monotone, so it is undecided for any mixture too: k such modules give 2^k
+/// states.
+void check_size_in_advance(GoalEvaluator& evaluator, const PartialState& initial,
+                           const std::vector<Projection>& modules, std::size_t max_states) {
+  if (!evaluator.has_evaluations()) return;
+  PartialState worst_state = initial;
+  PartialState best_state = initial;
+  std::size_t min_states = 1;
+  for (const Projection& module : modules) {
+    const auto [worst, best] = worst_and_best_patterns(module);
     if (best == module.patterns.size()) return;
-    Known lower = after(frontier, low, module, worst);
-    Known higher = after(frontier, high, module, best);
-    bool kept = Frontier::said(lower) == Said::open && Frontier::said(higher) == Said::open;
-    bool differ = false;
-    for (std::size_t i = 0; kept && i < module.leaves.size(); ++i) {
-      const bool is = module.patterns[best].values[i] != 0;
-      const bool was = module.patterns[worst].values[i] != 0;
-      if (was && !is) kept = false;  // one gets better as another gets worse
-      differ = differ || (is != was && frontier.keeps(lower, module.leaves[i]) &&
-                          frontier.keeps(higher, module.leaves[i]));
+    PartialState next_worst = apply_pattern(evaluator, worst_state, module, worst);
+    PartialState next_best = apply_pattern(evaluator, best_state, module, best);
+    bool is_stored = GoalEvaluator::goal_value(next_worst) == GoalValue::unknown &&
+                     GoalEvaluator::goal_value(next_best) == GoalValue::unknown;
+    bool differs = false;
+    for (std::size_t i = 0; is_stored && i < module.leaves.size(); ++i) {
+      const bool best_value = module.patterns[best].values[i] != 0;
+      const bool worst_value = module.patterns[worst].values[i] != 0;
+      if (worst_value && !best_value) is_stored = false;  // worst and best patterns are not ordered
+      differs = differs ||
+                (best_value != worst_value && evaluator.stores_leaf(next_worst, module.leaves[i]) &&
+                 evaluator.stores_leaf(next_best, module.leaves[i]));
     }
-    if (kept && differ) {
-      states *= 2;
-      check_size(states, most);
-    } else {  // no state of its own: as it is at its best
-      lower = after(frontier, low, module, best);
-      higher = after(frontier, high, module, best);
-      if (Frontier::said(lower) != Said::open || Frontier::said(higher) != Said::open) return;
+    if (is_stored && differs) {
+      min_states *= 2;
+      check_size(min_states, max_states);
+    } else {  // the module adds no states: fix it at its best pattern
+      next_worst = apply_pattern(evaluator, worst_state, module, best);
+      next_best = apply_pattern(evaluator, best_state, module, best);
+      if (GoalEvaluator::goal_value(next_worst) != GoalValue::unknown ||
+          GoalEvaluator::goal_value(next_best) != GoalValue::unknown)
+        return;
     }
-    low = std::move(lower);
-    high = std::move(higher);
+    worst_state = std::move(next_worst);
+    best_state = std::move(next_best);
   }
 }
 
 }  // namespace
 
-Aspects::Aspects(const std::vector<const Aspect*>& modules) {
-  for (const Aspect* const module : modules) {
-    for (const SignalId leaf : module->leaves) by_leaf_.emplace(leaf, module);
+MarginalIndex::MarginalIndex(const std::vector<const ModuleMarginal*>& marginals) {
+  for (const ModuleMarginal* const marginal : marginals) {
+    for (const SignalId leaf : marginal->leaves) marginal_by_leaf_.emplace(leaf, marginal);
   }
 }
 
-const Aspect* Aspects::that_tells(SignalId leaf) const {
-  const auto at = by_leaf_.find(leaf);
-  return at == by_leaf_.end() ? nullptr : at->second;
+const ModuleMarginal* MarginalIndex::find_by_leaf(SignalId leaf) const {
+  const auto it = marginal_by_leaf_.find(leaf);
+  return it == marginal_by_leaf_.end() ? nullptr : it->second;
 }
 
 std::vector<SignalId> leaves_of(const Model& model, SignalId signal) {
-  return Frontier(model, {.signal = signal}).leaves();
+  return GoalEvaluator(model, {.signal = signal}).leaves();
 }
 
-Together combine(const Model& model, const Aspects& aspects, SignalId signal, std::size_t most) {
-  Frontier frontier(model, {.signal = signal});
-  const std::vector<Seen> modules = in_order(model, frontier, aspects);
-  Together result;
+SignalMetrics combine_marginals(const Model& model, const MarginalIndex& marginals, SignalId signal,
+                                std::size_t max_states) {
+  GoalEvaluator evaluator(model, {.signal = signal});
+  const std::vector<Projection> modules = project_in_walk_order(model, evaluator, marginals);
+  SignalMetrics result;
   std::size_t work = 0;
-  const auto check_work = [&](std::size_t done) { check_size(done, 16 * most); };
-  std::unordered_map<Known, double> states;
+  const auto check_work = [&](std::size_t steps) { check_size(steps, 16 * max_states); };
+  std::unordered_map<PartialState, double> states;
   struct PairHash {
-    std::size_t operator()(const std::pair<Known, Known>& pair) const {
-      return std::hash<Known>()(pair.first) * 31 + std::hash<Known>()(pair.second);
+    std::size_t operator()(const std::pair<PartialState, PartialState>& pair) const {
+      return std::hash<PartialState>()(pair.first) * 31 + std::hash<PartialState>()(pair.second);
     }
   };
-  std::unordered_map<std::pair<Known, Known>, double, PairHash> pairs;
-  const auto add_pair = [&](auto& into, Known before, Known then, double per_s) {
-    if (before == then || Frontier::said(before) == Said::no || Frontier::said(then) == Said::yes) {
-      return;  // it cannot fall any more
+  std::unordered_map<std::pair<PartialState, PartialState>, double, PairHash> pairs;
+  const auto add_pair = [&](auto& pair_map, PartialState before, PartialState after, double per_s) {
+    if (before == after || GoalEvaluator::goal_value(before) == GoalValue::no ||
+        GoalEvaluator::goal_value(after) == GoalValue::yes) {
+      return;  // this pair can no longer take the signal from true to false
     }
-    if (Frontier::said(before) == Said::yes && Frontier::said(then) == Said::no) {
-      result.falls_per_s += per_s;
+    if (GoalEvaluator::goal_value(before) == GoalValue::yes &&
+        GoalEvaluator::goal_value(after) == GoalValue::no) {
+      result.failures_per_s += per_s;
       return;
     }
-    into[{std::move(before), std::move(then)}] += per_s;
+    pair_map[{std::move(before), std::move(after)}] += per_s;
   };
-  const Known begin = frontier.begin();
-  if (Frontier::said(begin) == Said::no) result.is_false = 1.0;
-  if (Frontier::said(begin) != Said::open) return result;
-  refuse_in_advance(frontier, begin, modules, most);
-  states[begin] = 1.0;
-  for (const Seen& module : modules) {
+  const PartialState initial = evaluator.initial_state();
+  if (GoalEvaluator::goal_value(initial) == GoalValue::no) result.p_false = 1.0;
+  if (GoalEvaluator::goal_value(initial) != GoalValue::unknown) return result;
+  check_size_in_advance(evaluator, initial, modules, max_states);
+  states[initial] = 1.0;
+  for (const Projection& module : modules) {
     decltype(pairs) next_pairs;
     for (const auto& [pair, per_s] : pairs) {
       for (std::size_t k = 0; k < module.patterns.size(); ++k) {
         const double probability = module.patterns[k].probability;
         if (probability == 0) continue;
-        add_pair(next_pairs, after(frontier, pair.first, module, k),
-                 after(frontier, pair.second, module, k), per_s * probability);
-        check_size(next_pairs.size(), most);
+        add_pair(next_pairs, apply_pattern(evaluator, pair.first, module, k),
+                 apply_pattern(evaluator, pair.second, module, k), per_s * probability);
+        check_size(next_pairs.size(), max_states);
         check_work(++work);
       }
     }
     decltype(states) next;
-    for (const auto& [known, probability] : states) {
-      std::vector<Known> then;
+    for (const auto& [state, probability] : states) {
+      std::vector<PartialState> successors;
       for (std::size_t k = 0; k < module.patterns.size(); ++k) {
-        then.push_back(after(frontier, known, module, k));
+        successors.push_back(apply_pattern(evaluator, state, module, k));
         check_work(++work);
       }
-      for (const Aspect::Turn& turn : module.turns) {
+      for (const ModuleMarginal::Transition& t : module.transitions) {
         check_work(++work);
-        add_pair(next_pairs, then[turn.from], then[turn.to], probability * turn.per_s);
+        add_pair(next_pairs, successors[t.from], successors[t.to], probability * t.frequency_per_s);
       }
-      for (std::size_t k = 0; k < then.size(); ++k) {
+      for (std::size_t k = 0; k < successors.size(); ++k) {
         const double p = probability * module.patterns[k].probability;
-        if (Frontier::said(then[k]) == Said::no) {
-          result.is_false += p;
-        } else if (Frontier::said(then[k]) == Said::open && p > 0) {
-          next[std::move(then[k])] += p;
+        if (GoalEvaluator::goal_value(successors[k]) == GoalValue::no) {
+          result.p_false += p;
+        } else if (GoalEvaluator::goal_value(successors[k]) == GoalValue::unknown && p > 0) {
+          next[std::move(successors[k])] += p;
         }
       }
-      check_size(next.size() + next_pairs.size(), most);
+      check_size(next.size() + next_pairs.size(), max_states);
     }
     states = std::move(next);
     pairs = std::move(next_pairs);
@@ -499,32 +520,33 @@ Together combine(const Model& model, const Aspects& aspects, SignalId signal, st
   return result;
 }
 
-void outcomes(const Model& model, const Aspects& aspects, EvaluationId evaluation,
-              const std::function<void(double, std::span<const double>)>& each, std::size_t most) {
-  Frontier frontier(model, {.evaluation = evaluation});
-  const std::vector<Seen> modules = in_order(model, frontier, aspects);
-  std::unordered_map<Known, double> states;
+void for_each_outcome(const Model& model, const MarginalIndex& marginals, EvaluationId evaluation,
+                      const std::function<void(double, std::span<const double>)>& callback,
+                      std::size_t max_states) {
+  GoalEvaluator evaluator(model, {.evaluation = evaluation});
+  const std::vector<Projection> modules = project_in_walk_order(model, evaluator, marginals);
+  std::unordered_map<PartialState, double> states;
   std::size_t work = 0;
-  const Known begin = frontier.begin();
-  if (const auto numbers = frontier.take_outcome()) each(1.0, *numbers);
-  refuse_in_advance(frontier, begin, modules, most);
-  frontier.take_outcome();  // of the two extremes
-  states[begin] = 1.0;
-  for (const Seen& module : modules) {
+  const PartialState initial = evaluator.initial_state();
+  if (const auto numbers = evaluator.take_outcome()) callback(1.0, *numbers);
+  check_size_in_advance(evaluator, initial, modules, max_states);
+  evaluator.take_outcome();  // discard any outcome left by `check_size_in_advance`
+  states[initial] = 1.0;
+  for (const Projection& module : modules) {
     decltype(states) next;
-    for (const auto& [known, probability] : states) {
+    for (const auto& [state, probability] : states) {
       for (std::size_t k = 0; k < module.patterns.size(); ++k) {
         const double p = probability * module.patterns[k].probability;
         if (p == 0) continue;
-        check_size(++work, 16 * most);
-        Known then = after(frontier, known, module, k);
-        if (const auto numbers = frontier.take_outcome()) {
-          each(p, *numbers);
+        check_size(++work, 16 * max_states);
+        PartialState next_state = apply_pattern(evaluator, state, module, k);
+        if (const auto numbers = evaluator.take_outcome()) {
+          callback(p, *numbers);
         } else {
-          next[std::move(then)] += p;
+          next[std::move(next_state)] += p;
         }
       }
-      check_size(next.size(), most);
+      check_size(next.size(), max_states);
     }
     states = std::move(next);
   }
@@ -532,140 +554,144 @@ void outcomes(const Model& model, const Aspects& aspects, EvaluationId evaluatio
 
 namespace {
 
-/// A walk through all states of independent leaves, one leaf a level.
-class Walk {
+/// A binary decision diagram of a signal over independent leaves, with one level for each leaf.
+class LeafDiagram {
  public:
-  Walk(const Model& model, SignalId signal, std::size_t most, const std::atomic<bool>* interrupted)
-      : frontier_(model, {.signal = signal}), most_(most), interrupted_(interrupted) {}
+  LeafDiagram(const Model& model, SignalId signal, std::size_t max_states,
+              const std::atomic<bool>* interrupted)
+      : evaluator_(model, {.signal = signal}), max_states_(max_states), interrupted_(interrupted) {}
 
-  const std::vector<SignalId>& leaves() const { return frontier_.leaves(); }
+  const std::vector<SignalId>& leaves() const { return evaluator_.leaves(); }
 
-  /// By level the states, each with where it goes if the leaf is false, and if it is true.
-  /// `false_share`: by level.
-  void forwards(const std::vector<double>& false_share) {
-    const Known begin = frontier_.begin();
-    first_ = target(begin, next_);
-    weights_ = {{1.0}};
-    std::vector<double> likely{1.0};  // the same with one leaf at will: what `difference` needs
-    std::size_t states = 0;
-    for (std::size_t level = 0; level < false_share.size(); ++level) {
-      stop_if(interrupted_);
-      const std::unordered_map<Known, std::uint32_t> here = std::move(next_);
-      next_.clear();
-      std::vector<Edge>& edges = edges_.emplace_back(here.size());
-      std::vector<double> to;
-      std::vector<double> likely_to;
-      check_size(states += here.size(), most_);
-      for (const auto& [known, number] : here) {
-        constexpr double kNothing = 1e-300;  // no double would show what follows from it
-        if (likely[number] < kNothing) continue;
+  /// Forward pass: creates the nodes level by level and computes the probability of reaching each.
+  void build(const std::vector<double>& p_false) {
+    const PartialState begin = evaluator_.initial_state();
+    root_ = find_or_add_node(begin, next_level_);
+    p_reach_ = {{1.0}};
+    // Reach probability plus its values with one earlier leaf fixed, which `birnbaum` needs.
+    std::vector<double> relevance{1.0};
+    std::size_t node_count = 0;
+    for (std::size_t level = 0; level < p_false.size(); ++level) {
+      throw_if_interrupted(interrupted_);
+      const std::unordered_map<PartialState, std::uint32_t> level_nodes = std::move(next_level_);
+      next_level_.clear();
+      std::vector<Children>& children = children_.emplace_back(level_nodes.size());
+      std::vector<double> next_reach;
+      std::vector<double> next_relevance;
+      check_size(node_count += level_nodes.size(), max_states_);
+      for (const auto& [state, node] : level_nodes) {
+        constexpr double kNegligible = 1e-300;  // contributions below this would underflow
+        if (relevance[node] < kNegligible) continue;
         for (const bool value : {false, true}) {
-          Known then = known;
-          frontier_.learn(then, frontier_.leaves()[level], value);
-          frontier_.forget(then);
-          const std::uint32_t there = target(then, next_);
-          (value ? edges[number].if_true : edges[number].if_false) = there;
-          if (there >= kToYes) continue;
-          if (to.size() <= there) {
-            to.resize(there + 1, 0.0);
-            likely_to.resize(there + 1, 0.0);
+          PartialState next_state = state;
+          evaluator_.assign_signal(next_state, evaluator_.leaves()[level], value);
+          evaluator_.drop_irrelevant(next_state);
+          const std::uint32_t child = find_or_add_node(next_state, next_level_);
+          (value ? children[node].if_true : children[node].if_false) = child;
+          if (child >= kTrueTerminal) continue;
+          if (next_reach.size() <= child) {
+            next_reach.resize(child + 1, 0.0);
+            next_relevance.resize(child + 1, 0.0);
           }
-          const double p = value ? 1.0 - false_share[level] : false_share[level];
-          to[there] += weights_[level][number] * p;
-          likely_to[there] += likely[number] * p + weights_[level][number];
+          const double p = value ? 1.0 - p_false[level] : p_false[level];
+          next_reach[child] += p_reach_[level][node] * p;
+          next_relevance[child] += relevance[node] * p + p_reach_[level][node];
         }
       }
-      weights_.push_back(std::move(to));
-      likely = std::move(likely_to);
+      p_reach_.push_back(std::move(next_reach));
+      relevance = std::move(next_relevance);
     }
   }
 
-  /// What follows for each level.
-  Swayed backwards(const std::vector<double>& false_share) const {
-    const std::size_t levels = false_share.size();
-    Swayed result;
-    result.difference.assign(levels, 0.0);
-    result.if_false.assign(levels, 0.0);
-    result.if_true.assign(levels, 0.0);
-    std::vector<double> below;
-    std::vector<double> decided(levels + 1, 0.0);  // false before that level
-    const auto from = [&](std::uint32_t to) {
-      return to == kToNo ? 1.0 : to == kToYes ? 0.0 : below[to];
+  /// Backward pass: returns the importance measures, indexed by level.
+  LeafImportance evaluate(const std::vector<double>& p_false) const {
+    const std::size_t levels = p_false.size();
+    LeafImportance result;
+    result.birnbaum.assign(levels, 0.0);
+    result.given_false.assign(levels, 0.0);
+    result.given_true.assign(levels, 0.0);
+    std::vector<double> child_probability;
+    std::vector<double> false_before(levels + 1, 0.0);  // P(the signal is false before each level)
+    const auto false_probability_of = [&](std::uint32_t node) {
+      return node == kFalseTerminal ? 1.0 : node == kTrueTerminal ? 0.0 : child_probability[node];
     };
     for (std::size_t level = 0; level < levels; ++level) {
-      decided[level + 1] = decided[level];
-      for (std::size_t i = 0; i < edges_[level].size(); ++i) {
-        const double q = false_share[level];
-        if (edges_[level][i].if_false == kToNo) decided[level + 1] += weights_[level][i] * q;
-        if (edges_[level][i].if_true == kToNo) decided[level + 1] += weights_[level][i] * (1 - q);
+      false_before[level + 1] = false_before[level];
+      for (std::size_t i = 0; i < children_[level].size(); ++i) {
+        const double q = p_false[level];
+        if (children_[level][i].if_false == kFalseTerminal)
+          false_before[level + 1] += p_reach_[level][i] * q;
+        if (children_[level][i].if_true == kFalseTerminal)
+          false_before[level + 1] += p_reach_[level][i] * (1 - q);
       }
     }
     for (std::size_t level = levels; level-- > 0;) {
-      const double q = false_share[level];
-      std::vector<double> here(edges_[level].size());
-      double if_false = decided[level];
-      double if_true = decided[level];
-      for (std::size_t i = 0; i < here.size(); ++i) {
-        const double a = from(edges_[level][i].if_false);
-        const double b = from(edges_[level][i].if_true);
-        here[i] = q * a + (1.0 - q) * b;
-        if_false += weights_[level][i] * a;
-        if_true += weights_[level][i] * b;
-        result.difference[level] += weights_[level][i] * (a - b);
+      const double q = p_false[level];
+      std::vector<double> level_probability(children_[level].size());
+      double given_false = false_before[level];
+      double given_true = false_before[level];
+      for (std::size_t i = 0; i < level_probability.size(); ++i) {
+        const double a = false_probability_of(children_[level][i].if_false);
+        const double b = false_probability_of(children_[level][i].if_true);
+        level_probability[i] = q * a + (1.0 - q) * b;
+        given_false += p_reach_[level][i] * a;
+        given_true += p_reach_[level][i] * b;
+        result.birnbaum[level] += p_reach_[level][i] * (a - b);
       }
-      result.if_false[level] = if_false;
-      result.if_true[level] = if_true;
-      below = std::move(here);
+      result.given_false[level] = given_false;
+      result.given_true[level] = given_true;
+      child_probability = std::move(level_probability);
     }
-    result.is_false = from(first_);
+    result.p_false = false_probability_of(root_);
     return result;
   }
 
  private:
-  // Where an edge ends that leads to no state.
-  static constexpr std::uint32_t kToNo = 0xFFFFFFFFU;
-  static constexpr std::uint32_t kToYes = 0xFFFFFFFEU;
-  struct Edge {
-    std::uint32_t if_false = kToYes;
-    std::uint32_t if_true = kToYes;
+  static constexpr std::uint32_t kFalseTerminal = 0xFFFFFFFFU;
+  static constexpr std::uint32_t kTrueTerminal = 0xFFFFFFFEU;
+  struct Children {
+    std::uint32_t if_false = kTrueTerminal;
+    std::uint32_t if_true = kTrueTerminal;
   };
-  static std::uint32_t target(const Known& known,
-                              std::unordered_map<Known, std::uint32_t>& states) {
-    if (Frontier::said(known) == Said::no) return kToNo;
-    if (Frontier::said(known) == Said::yes) return kToYes;
-    return states.emplace(known, static_cast<std::uint32_t>(states.size())).first->second;
+  static std::uint32_t find_or_add_node(const PartialState& state,
+                                        std::unordered_map<PartialState, std::uint32_t>& nodes) {
+    if (GoalEvaluator::goal_value(state) == GoalValue::no) return kFalseTerminal;
+    if (GoalEvaluator::goal_value(state) == GoalValue::yes) return kTrueTerminal;
+    return nodes.emplace(state, static_cast<std::uint32_t>(nodes.size())).first->second;
   }
 
-  Frontier frontier_;
-  std::size_t most_;
+  GoalEvaluator evaluator_;
+  std::size_t max_states_;
   const std::atomic<bool>* interrupted_;
-  std::unordered_map<Known, std::uint32_t> next_;
-  std::uint32_t first_ = 0;
-  std::vector<std::vector<Edge>> edges_;      ///< by level
-  std::vector<std::vector<double>> weights_;  ///< by level: how likely a state is reached
+  std::unordered_map<PartialState, std::uint32_t> next_level_;
+  std::uint32_t root_ = 0;
+  std::vector<std::vector<Children>> children_;  ///< by level, then node
+  std::vector<std::vector<double>> p_reach_;     ///< probability of reaching each node, by level
 };
 
 }  // namespace
 
-Swayed sway(const Model& model, SignalId signal, const std::vector<SignalId>& leaves,
-            const std::vector<double>& false_share, std::size_t most,
-            const std::atomic<bool>* interrupted) {
-  Walk walk(model, signal, most, interrupted);
-  std::unordered_map<SignalId, std::size_t> at;  // in `leaves`
-  for (std::size_t i = 0; i < leaves.size(); ++i) at.emplace(leaves[i], i);
-  std::vector<double> by_level;
-  for (const SignalId leaf : walk.leaves()) by_level.push_back(false_share[at.at(leaf)]);
-  walk.forwards(by_level);
-  const Swayed walked = walk.backwards(by_level);
-  // A leaf that the walk does not meet does not matter.
-  Swayed result{walked.is_false, std::vector<double>(leaves.size(), walked.is_false), {}, {}};
-  result.if_true = result.if_false;
-  result.difference.assign(leaves.size(), 0.0);
-  for (std::size_t level = 0; level < by_level.size(); ++level) {
-    const std::size_t i = at.at(walk.leaves()[level]);
-    result.if_false[i] = walked.if_false[level];
-    result.if_true[i] = walked.if_true[level];
-    result.difference[i] = walked.difference[level];
+LeafImportance compute_importance(const Model& model, SignalId signal,
+                                  const std::vector<SignalId>& leaves,
+                                  const std::vector<double>& p_false, std::size_t max_states,
+                                  const std::atomic<bool>* interrupted) {
+  LeafDiagram diagram(model, signal, max_states, interrupted);
+  std::unordered_map<SignalId, std::size_t> leaf_index;
+  for (std::size_t i = 0; i < leaves.size(); ++i) leaf_index.emplace(leaves[i], i);
+  std::vector<double> p_by_level;
+  for (const SignalId leaf : diagram.leaves()) p_by_level.push_back(p_false[leaf_index.at(leaf)]);
+  diagram.build(p_by_level);
+  const LeafImportance by_level = diagram.evaluate(p_by_level);
+  // The signal does not depend on leaves that are absent from the diagram.
+  LeafImportance result{
+      by_level.p_false, std::vector<double>(leaves.size(), by_level.p_false), {}, {}};
+  result.given_true = result.given_false;
+  result.birnbaum.assign(leaves.size(), 0.0);
+  for (std::size_t level = 0; level < p_by_level.size(); ++level) {
+    const std::size_t i = leaf_index.at(diagram.leaves()[level]);
+    result.given_false[i] = by_level.given_false[level];
+    result.given_true[i] = by_level.given_true[level];
+    result.birnbaum[i] = by_level.birnbaum[level];
   }
   return result;
 }

@@ -1,5 +1,4 @@
-// What independent modules say together, through the gates and evaluations that bring them
-// together.
+// Combines the solutions of independent modules through the model's gates and evaluations.
 #pragma once
 
 #include <atomic>
@@ -12,76 +11,80 @@
 
 namespace nines {
 
-/// A module as it looks from outside: what its leaves (components, modes and flags) say, how likely
-/// each pattern of that is, and how often per second one turns into another.
-struct Aspect {
+/// The marginal distribution of a module over its leaves (signals of components, modes and flags):
+/// the probability of each pattern of values, and the frequency of transitions between patterns.
+struct ModuleMarginal {
   std::vector<SignalId> leaves;
-  struct Pattern {
-    std::vector<std::uint8_t> values;  ///< by leaf
+  struct LeafPattern {
+    std::vector<std::uint8_t> values;  ///< 0 or 1 for each entry of `leaves`
     double probability = 0.0;
   };
-  std::vector<Pattern> patterns;
-  struct Turn {
-    std::uint32_t from = 0;  ///< patterns
+  std::vector<LeafPattern> patterns;
+  struct Transition {
+    std::uint32_t from = 0;  ///< `from` and `to` index `patterns`
     std::uint32_t to = 0;
-    double per_s = 0.0;
+    double frequency_per_s = 0.0;
   };
-  std::vector<Turn> turns;
+  std::vector<Transition> transitions;
 };
 
-/// Modules, by what they tell of.
-class Aspects {
+/// Maps each leaf signal to the marginal of the module that contains it.
+class MarginalIndex {
  public:
   // NOLINTNEXTLINE(google-explicit-constructor): it is a list of them
-  Aspects(const std::vector<const Aspect*>& modules);
-  /// None: no module tells of it.
-  const Aspect* that_tells(SignalId leaf) const;
+  MarginalIndex(const std::vector<const ModuleMarginal*>& marginals);
+  /// Returns null if no module contains `leaf`.
+  const ModuleMarginal* find_by_leaf(SignalId leaf) const;
 
  private:
-  std::unordered_map<SignalId, const Aspect*> by_leaf_;
+  std::unordered_map<SignalId, const ModuleMarginal*> marginal_by_leaf_;
 };
 
-/// The leaves from which a signal follows.
+/// Returns the component, mode and flag signals on which `signal` depends.
 std::vector<SignalId> leaves_of(const Model& model, SignalId signal);
 
-/// Too many combinations: more than `most` at one time, or sixteen times that in all.
+/// Thrown when a combination holds more than `max_states` partial states, or takes more than 16
+/// times that many steps.
 class TooManyCombinations : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-struct Together {
-  double is_false = 0.0;     ///< probability
-  double falls_per_s = 0.0;  ///< how often it turns from true to false
+struct SignalMetrics {
+  double p_false = 0.0;         ///< probability that the signal is false
+  double failures_per_s = 0.0;  ///< frequency of changes from true to false
 };
 
-/// How often a signal is false, and falls. Modules are brought in one after the other; what is kept
-/// of those before is only what the rest may still decide (the sum of each gate that is open, the
-/// pattern of each evaluation), so k of n costs k n and not 2^n. Falls: pairs of such states,
-/// before and after one module's turn, carried on with the same patterns of the others. Leaves of
-/// which no module tells stay as they are at the start of a run.
-Together combine(const Model& model, const Aspects& modules, SignalId signal,
-                 std::size_t most = 200'000);
+/// Returns the probability that `signal` is false and the frequency with which it becomes false.
+/// Adds one module at a time and keeps only the state of undecided gates and evaluations, so a
+/// k-out-of-n gate costs O(k n), not O(2^n). For the frequency, each transition of a module starts
+/// a (before, after) pair of states, and both are extended with the same patterns of the later
+/// modules. A leaf that is in no module keeps its initial value.
+SignalMetrics combine_marginals(const Model& model, const MarginalIndex& marginals, SignalId signal,
+                                std::size_t max_states = 200'000);
 
-/// How often a signal is false where its leaves are independent, and what each of them has to do
-/// with that.
-struct Swayed {
-  double is_false = 0.0;
-  std::vector<double> if_false;    ///< by leaf: the same if it is false for certain
-  std::vector<double> if_true;     ///< by leaf: the same if it is true for certain
-  std::vector<double> difference;  ///< by leaf: of the two, without their rounding
+/// The probability that a signal is false, and the importance of each of its independent leaves.
+struct LeafImportance {
+  /// Probability that the signal is false.
+  double p_false = 0.0;
+  std::vector<double> given_false;  ///< by leaf: P(signal false | leaf false)
+  std::vector<double> given_true;   ///< by leaf: P(signal false | leaf true)
+  std::vector<double> birnbaum;     ///< by leaf: given_false - given_true, with less rounding
 };
 
-/// `false_share`: of each leaf. The states are those of `combine`, walked forwards and backwards,
-/// so that all leaves together take little more than twice the time of one answer. Throws
-/// TooManyCombinations beyond `most` states in all, and Interrupted.
-Swayed sway(const Model& model, SignalId signal, const std::vector<SignalId>& leaves,
-            const std::vector<double>& false_share, std::size_t most,
-            const std::atomic<bool>* interrupted = nullptr);
+/// Computes the importance of all `leaves` in one forward and one backward pass over a decision
+/// diagram, in about twice the time of a single probability. Throws `TooManyCombinations` if the
+/// diagram exceeds `max_states` nodes, and `Interrupted` if cancelled.
+LeafImportance compute_importance(const Model& model, SignalId signal,
+                                  const std::vector<SignalId>& leaves,
+                                  const std::vector<double>& p_false, std::size_t max_states,
+                                  const std::atomic<bool>* interrupted = nullptr);
 
-/// Every outcome of an evaluation, with its probability and numbers; some may come more than once.
-void outcomes(const Model& model, const Aspects& modules, EvaluationId evaluation,
-              const std::function<void(double probability, std::span<const double> numbers)>& each,
-              std::size_t most = 200'000);
+/// Calls `callback` with the probability and numeric outputs of each outcome of `evaluation`. Equal
+/// outcomes may be reported separately.
+void for_each_outcome(
+    const Model& model, const MarginalIndex& marginals, EvaluationId evaluation,
+    const std::function<void(double probability, std::span<const double> numbers)>& callback,
+    std::size_t max_states = 200'000);
 
 }  // namespace nines

@@ -6,140 +6,146 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
-#include "engine/run/simulate.hpp"
+#include "engine/run/simulator.hpp"
 #include "engine/solve/explorer.hpp"
 
 namespace nines {
 
-/// By component: whether it can fail while all that come before it are down. Any set of these can
-/// be down at once, as far as a failure never starts what an earlier one has stopped.
-std::vector<std::uint8_t> Explorer::fail_together() {
+/// Fails the components one after another, and returns 1 for each that could still fail. Any subset
+/// of these can be down together, assuming that no failure restarts a clock that another stopped.
+std::vector<std::uint8_t> Explorer::find_concurrent_failures() {
   std::vector<std::uint8_t> failed(model_.components.size(), 0);
-  const std::vector<std::uint8_t> key(table_->key(0), table_->key(0) + key_.size());
-  decode(key.data());
+  const std::vector<std::uint8_t> key(state_table_->key(0),
+                                      state_table_->key(0) + state_key_.size());
+  decode_state(key.data());
   for (std::size_t i = modes_.size(); i-- > 0;) {
     const std::uint32_t m = modes_[i];
     const std::size_t c = index(model_.modes[m].component);
-    const LawId law = state_.slots[m].law;
-    if (failed[c] != 0 || model_.modes[m].effect != Effect::down || law == kNone<LawId> ||
-        state_.speeds[m] == 0.0 || law_row(law, m).kind != LawRow::Kind::phases) {
+    const DistributionId distribution = state_.slots[m].distribution;
+    if (failed[c] != 0 || model_.modes[m].effect != FailureEffect::down ||
+        distribution == kNone<DistributionId> || state_.slot_speeds[m] == 0.0 ||
+        phase_model(distribution, m).kind != PhaseModel::Kind::phase_type) {
       continue;
     }
-    std::vector<std::uint8_t> after;
-    each_outcome([&] { after.empty() ? fire(m) : decode(after.data()); },
-                 [&](double probability) {
-                   if (!after.empty() || probability == 0) return;
-                   encode();
-                   after = key_;
-                 });
-    decode(after.data());
+    std::vector<std::uint8_t> key_after;
+    for_each_branch([&] { key_after.empty() ? fire_slot(m) : decode_state(key_after.data()); },
+                    [&](double probability) {
+                      if (!key_after.empty() || probability == 0) return;
+                      encode_state();
+                      key_after = state_key_;
+                    });
+    decode_state(key_after.data());
     failed[c] = 1;
   }
   return failed;
 }
 
-/// So many states there are at least: every set of components that can be down at once. Alike ones
-/// that are interchangeable count by how many are in which state.
-double Explorer::least_states() {
-  const std::vector<std::uint8_t> fails = fail_together();
-  const auto states_of = [&](std::size_t c) {
-    if (fails[c] == 0) return 1.0;
+/// Returns a lower bound on the number of states, from the components that can be down together.
+/// For interchangeable units, only the number of units in each state counts.
+double Explorer::state_count_lower_bound() {
+  const std::vector<std::uint8_t> can_fail = find_concurrent_failures();
+  const auto count_states = [&](std::size_t c) {
+    if (can_fail[c] == 0) return 1.0;
     const Component& component = model_.components[c];
-    double states = component.restart == kNone<LawId> ? 1.0 : 2.0;
+    double states = component.restart_time == kNone<DistributionId> ? 1.0 : 2.0;
     for (std::uint32_t m = component.first_mode; m < component.first_mode + component.mode_count;
          ++m) {
       const Mode& mode = model_.modes[m];
-      const bool lasts =
-          std::isfinite(model_.law(mode.life).mean()) && model_.law(mode.repair).mean() > 0;
-      if (lasts && mode.effect == Effect::down) states += 1.0;
+      const bool has_downtime = std::isfinite(model_.distribution(mode.lifetime).mean()) &&
+                                model_.distribution(mode.repair_time).mean() > 0;
+      if (has_downtime && mode.effect == FailureEffect::down) states += 1.0;
     }
     return states;
   };
   double states = 1.0;
   std::vector<std::uint8_t> counted(model_.components.size(), 0);
-  for (const Interchangeable& set : options_.interchangeable) {
-    const ComponentId first = set.rows.front().components.front();
-    if (modules_.of(modules_.atom(first)) != module_) continue;
-    double of_row = 1.0;
-    for (const ComponentId c : set.rows.front().components) of_row *= states_of(index(c));
-    for (const Interchangeable::Row& row : set.rows) {
-      for (const ComponentId c : row.components) counted[index(c)] = 1;
+  for (const InterchangeableSet& set : options_.interchangeable_sets) {
+    const ComponentId first = set.units.front().components.front();
+    if (modules_.module_of(modules_.atom_of(first)) != module_id_) continue;
+    double states_per_unit = 1.0;
+    for (const ComponentId c : set.units.front().components)
+      states_per_unit *= count_states(index(c));
+    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+      for (const ComponentId c : unit.components) counted[index(c)] = 1;
     }
-    // Multisets: so many rows, each in one of so many states.
-    const auto rows = static_cast<double>(set.rows.size());
-    for (double i = 1.0; i <= rows; ++i) states *= (of_row - 1.0 + i) / i;
+    // Count multisets: C(unit_count + states_per_unit - 1, unit_count).
+    const auto unit_count = static_cast<double>(set.units.size());
+    for (double i = 1.0; i <= unit_count; ++i) states *= (states_per_unit - 1.0 + i) / i;
   }
   for (const std::uint32_t c : components_) {
-    if (counted[c] == 0) states *= states_of(c);
+    if (counted[c] == 0) states *= count_states(c);
   }
   return states;
 }
 
-// ---- The whole, and what belongs to the module -------------------------------------------------
+// ---- Workspace and module ----
 
-WholeModel::WholeModel(const Model& m, Modules& its_modules, const ExploreOptions& o)
+ExplorerWorkspace::ExplorerWorkspace(const Model& m, ModulePartition& partition,
+                                     const ExploreOptions& o)
     : model(m),
-      modules(its_modules),
+      modules(partition),
       options(o),
-      state(m.initial),
+      state(m.initial_state),
       phase(m.slot_count(), 0),
-      laws(m.laws.size()),
-      is_ours(its_modules.atoms(), 0),
-      signal_is_ours(m.signals.size(), 0),
-      slot_codes(m.slot_count()),
-      operating_codes(m.components.size()),
-      flow_codes(m.fluids.size()),
-      is_unsettled(m.evaluations.size(), 0),
-      kept(m.fluids.size(), 1.0),
-      added(m.fluids.size(), 0.0),
-      poured(m.fluids.size()) {
-  find_columns();
+      phase_models(m.distributions.size()),
+      atom_in_module(partition.atom_count(), 0),
+      signal_in_module(m.signals.size(), 0),
+      slot_codebooks(m.slot_count()),
+      speed_codebooks(m.components.size()),
+      flow_codebooks(m.fluids.size()),
+      is_evaluation_dirty(m.evaluations.size(), 0),
+      level_factor(m.fluids.size(), 1.0),
+      level_offset(m.fluids.size(), 0.0),
+      level_transfers(m.fluids.size()) {
+  share_codebooks();
   for (std::uint32_t e = 0; e < m.evaluations.size(); ++e) {
     memos.emplace_back(m.evaluations[e]);
-    memos.back().set_pattern(
-        pattern_of(m.evaluations[e], [this](SignalId id) { return state.signal[index(id)] != 0; }));
+    memos.back().set_pattern(input_pattern(
+        m.evaluations[e], [this](SignalId id) { return state.signal_values[index(id)] != 0; }));
     if (m.number_watchers[e].empty()) continue;
-    watched.emplace_back(e, std::vector<double>(m.evaluations[e].numbers));
+    watched_numbers.emplace_back(e, std::vector<double>(m.evaluations[e].number_count));
   }
 }
 
-Explorer::Explorer(WholeModel& whole, const std::vector<std::size_t>& atoms, StateVisitor& visitor)
-    : Context(whole.model),
-      model_(whole.model),
-      modules_(whole.modules),
-      options_(whole.options),
+Explorer::Explorer(ExplorerWorkspace& workspace, const std::vector<std::size_t>& atoms,
+                   StateVisitor& visitor)
+    : Context(workspace.model),
+      model_(workspace.model),
+      modules_(workspace.modules),
+      options_(workspace.options),
       visitor_(visitor),
-      whole_(whole),
-      state_(whole.state),
-      phase_(whole.phase),
-      is_ours_(whole.is_ours),
-      signal_is_ours_(whole.signal_is_ours),
-      slot_column_(whole.slot_column),
-      component_column_(whole.component_column),
-      fluid_column_(whole.fluid_column),
-      slot_codes_(whole.slot_codes),
-      operating_codes_(whole.operating_codes),
-      flow_codes_(whole.flow_codes),
-      memos_(whole.memos),
-      is_unsettled_(whole.is_unsettled),
-      module_(modules_.of(atoms.front())),
+      workspace_(workspace),
+      state_(workspace.state),
+      phase_(workspace.phase),
+      atom_in_module_(workspace.atom_in_module),
+      signal_in_module_(workspace.signal_in_module),
+      slot_codebook_index_(workspace.slot_codebook_index),
+      component_codebook_index_(workspace.component_codebook_index),
+      fluid_codebook_index_(workspace.fluid_codebook_index),
+      slot_codebooks_(workspace.slot_codebooks),
+      speed_codebooks_(workspace.speed_codebooks),
+      flow_codebooks_(workspace.flow_codebooks),
+      memos_(workspace.memos),
+      is_evaluation_dirty_(workspace.is_evaluation_dirty),
+      module_id_(modules_.module_of(atoms.front())),
       atoms_(atoms),
-      kept_(whole.kept),
-      added_(whole.added),
-      poured_(whole.poured) {
-  for (const std::size_t atom : atoms) is_ours_[atom] = 1;
-  const auto take = [&](std::size_t first, std::size_t count, std::vector<std::uint32_t>& rows) {
+      level_factor_(workspace.level_factor),
+      level_offset_(workspace.level_offset),
+      level_transfers_(workspace.level_transfers) {
+  for (const std::size_t atom : atoms) atom_in_module_[atom] = 1;
+  const auto select_atoms = [&](std::size_t first, std::size_t count,
+                                std::vector<std::uint32_t>& indices) {
     for (const std::size_t atom : atoms) {
       if (atom >= first && atom - first < count) {
-        rows.push_back(static_cast<std::uint32_t>(atom - first));
+        indices.push_back(static_cast<std::uint32_t>(atom - first));
       }
     }
   };
-  take(modules_.atom(ComponentId(0)), model_.components.size(), components_);
-  take(modules_.atom(CellId(0)), model_.cells.size(), cells_);
-  take(modules_.atom(TimerId(0)), model_.timers.size(), timers_);
-  take(modules_.atom(FluidId(0)), model_.fluids.size(), fluids_);
-  take(modules_.atom(ReactionId(0)), model_.reactions.size(), reactions_);
+  select_atoms(modules_.atom_of(ComponentId(0)), model_.components.size(), components_);
+  select_atoms(modules_.atom_of(CellId(0)), model_.cells.size(), cells_);
+  select_atoms(modules_.atom_of(TimerId(0)), model_.timers.size(), timers_);
+  select_atoms(modules_.atom_of(FluidId(0)), model_.fluids.size(), fluids_);
+  select_atoms(modules_.atom_of(ReactionId(0)), model_.reactions.size(), reactions_);
   for (const std::uint32_t c : components_) {
     const Component& component = model_.components[c];
     for (std::uint32_t m = 0; m < component.mode_count; ++m) {
@@ -148,282 +154,292 @@ Explorer::Explorer(WholeModel& whole, const std::vector<std::size_t>& atoms, Sta
     }
   }
   for (const std::uint32_t c : components_) {
-    if (model_.components[c].restart == kNone<LawId>) continue;
+    if (model_.components[c].restart_time == kNone<DistributionId>) continue;
     restarts_.push_back(c);
     slots_.push_back(static_cast<std::uint32_t>(model_.components[c].restart_slot));
   }
   for (const std::uint32_t t : timers_) {
     slots_.push_back(static_cast<std::uint32_t>(model_.slot(TimerId(t))));
   }
-  std::sort(slots_.begin(), slots_.end());  // the order in which they fire at one instant
-  for (const std::uint32_t slot : slots_) slot_codes_[slot_column_[slot]].of({}, 0);
-  key_.resize(2 * modes_.size() + 2 * restarts_.size() + 2 * timers_.size() + components_.size() +
-              2 * cells_.size() + fluids_.size());
-  table_.emplace(key_.size());
-  find_rows();
+  std::sort(slots_.begin(), slots_.end());  // simultaneous events fire in slot order
+  for (const std::uint32_t slot : slots_)
+    slot_codebooks_[slot_codebook_index_[slot]].find_or_add({}, 0);
+  state_key_.resize(2 * modes_.size() + 2 * restarts_.size() + 2 * timers_.size() +
+                    components_.size() + 2 * cells_.size() + fluids_.size());
+  state_table_.emplace(state_key_.size());
+  locate_units();
 }
 
-/// What belongs to the module is as at the start, and so is what follows from it.
-void Explorer::put_back() {
-  const State& start = model_.initial;
+/// Resets the module's atoms, and the signals that depend on them, to the initial state.
+void Explorer::reset_module() {
+  const State& start = model_.initial_state;
   for (const std::uint32_t slot : slots_) {
     state_.slots[slot] = start.slots[slot];
-    state_.speeds[slot] = start.speeds[slot];
+    state_.slot_speeds[slot] = start.slot_speeds[slot];
     phase_[slot] = 0;
   }
   for (const std::uint32_t m : modes_) {
-    if (state_.failed[m] == start.failed[m]) continue;
-    state_.failed[m] = start.failed[m];
+    if (state_.mode_failed[m] == start.mode_failed[m]) continue;
+    state_.mode_failed[m] = start.mode_failed[m];
     if (model_.modes[m].signal != kNone<SignalId>) {
-      flip(index(model_.modes[m].signal), start.failed[m] == 0);
+      propagate_signal(index(model_.modes[m].signal), start.mode_failed[m] == 0);
     }
   }
   for (const std::uint32_t c : components_) {
-    state_.restarting[c] = start.restarting[c];
-    state_.operating[c] = start.operating[c];
-    set_down(c, start.down[c]);
+    state_.is_restarting[c] = start.is_restarting[c];
+    state_.operating_speeds[c] = start.operating_speeds[c];
+    set_down_count(c, start.down_counts[c]);
   }
   for (const std::uint32_t k : cells_) set_cell(k, start.cells[k]);
   for (const std::uint32_t f : fluids_) state_.fluids[f] = start.fluids[f];
   settle_signals(false);
 }
 
-/// Leaves the whole as it was.
-void Explorer::leave() {
-  put_back();
-  for (const std::uint32_t slot : slots_) slot_codes_[slot_column_[slot]] = {};
-  for (const std::uint32_t c : components_) operating_codes_[component_column_[c]] = {};
-  for (const std::uint32_t f : fluids_) flow_codes_[fluid_column_[f]] = {};
-  for (const std::size_t atom : atoms_) is_ours_[atom] = 0;
-  for (const SignalId id : asked_) signal_is_ours_[index(id)] = 0;
+/// Restores the workspace for the next explorer.
+void Explorer::release_workspace() {
+  reset_module();
+  for (const std::uint32_t slot : slots_) slot_codebooks_[slot_codebook_index_[slot]] = {};
+  for (const std::uint32_t c : components_) speed_codebooks_[component_codebook_index_[c]] = {};
+  for (const std::uint32_t f : fluids_) flow_codebooks_[fluid_codebook_index_[f]] = {};
+  for (const std::size_t atom : atoms_) atom_in_module_[atom] = 0;
+  for (const SignalId id : checked_signals_) signal_in_module_[index(id)] = 0;
 }
 
-/// A reaction of this module touches an atom.
-void Explorer::touch(std::size_t atom) const {
-  if (!in_reaction_ || is_ours_[atom] != 0) return;
-  // Whatever reacts here is of this module, too: so each try leaves fewer of them.
-  modules_.join(module_, reacting_);
-  modules_.join(module_, atom);
-  throw Joined{};
+/// If the running reaction accesses an `atom` of another module, merges the modules and throws.
+void Explorer::check_access(std::size_t atom) const {
+  if (!in_reaction_ || atom_in_module_[atom] != 0) return;
+  // Merge the running reaction too, so that every retry has fewer modules.
+  modules_.merge(module_id_, running_reaction_atom_);
+  modules_.merge(module_id_, atom);
+  throw ModulesMerged{};
 }
 
-bool Explorer::value_of(SignalId id) const {
-  if (in_reaction_ && signal_is_ours_[index(id)] == 0) {
-    if (modules_.apart(reacting_, id)) {
-      modules_.join(reacting_, id);
-      throw Joined{};
+bool Explorer::read_signal(SignalId id) const {
+  if (in_reaction_ && signal_in_module_[index(id)] == 0) {
+    if (modules_.depends_on_other_module(running_reaction_atom_, id)) {
+      modules_.merge(running_reaction_atom_, id);
+      throw ModulesMerged{};
     }
-    signal_is_ours_[index(id)] = 1;
-    asked_.push_back(id);
+    signal_in_module_[index(id)] = 1;
+    checked_signals_.push_back(id);
   }
-  return state_.signal[index(id)] != 0;
+  return state_.signal_values[index(id)] != 0;
 }
 
 double Explorer::number(EvaluationId id, std::size_t i) const {
-  value(model_.evaluations[index(id)].outputs.front());  // whatever it reads is read
+  // Read an output, to check that the evaluation's inputs are all in this module.
+  value(model_.evaluations[index(id)].outputs.front());
   return memos_[index(id)].look_up().numbers[i];
 }
 
-void Explorer::forget_levels() {
+void Explorer::reset_level_changes() {
   for (const std::uint32_t f : fluids_) {
-    kept_[f] = 1.0;
-    added_[f] = 0.0;
-    poured_[f].clear();
+    level_factor_[f] = 1.0;
+    level_offset_[f] = 0.0;
+    level_transfers_[f].clear();
   }
 }
 
-const LawRow& Explorer::law_row(LawId id, std::size_t slot) {
-  LawRow& row = whole_.laws[index(id)];
-  if (row.kind != LawRow::Kind::unknown) return row;
-  const Law& law = model_.law(id);
-  const double mean_s = law.mean();
+const PhaseModel& Explorer::phase_model(DistributionId id, std::size_t slot) {
+  PhaseModel& result = workspace_.phase_models[index(id)];
+  if (result.kind != PhaseModel::Kind::not_computed) return result;
+  const Distribution& distribution = model_.distribution(id);
+  const double mean_s = distribution.mean();
   if (mean_s == 0.0) {
-    row.kind = LawRow::Kind::at_once;
-  } else if (const std::optional<double> rate = law.memoryless_rate()) {
-    row.kind = *rate > 0 ? LawRow::Kind::phases : LawRow::Kind::never;
-    if (*rate > 0) row.phases.phases.push_back({1.0, *rate, 0.0});
-  } else if (const std::optional<PhaseType> exact = phases_of(law)) {
-    row.kind = LawRow::Kind::phases;
-    row.phases = *exact;
-  } else if (options_.phases > 0 && std::isfinite(mean_s)) {
-    row.kind = LawRow::Kind::phases;
-    row.phases = fit_phases(law, options_.phases);
+    result.kind = PhaseModel::Kind::immediate;
+  } else if (const std::optional<double> rate = distribution.memoryless_rate()) {
+    result.kind = *rate > 0 ? PhaseModel::Kind::phase_type : PhaseModel::Kind::never;
+    if (*rate > 0) result.phase_type.phases.push_back({1.0, *rate, 0.0});
+  } else if (const std::optional<PhaseType> exact_phases = exact_phase_type(distribution)) {
+    result.kind = PhaseModel::Kind::phase_type;
+    result.phase_type = *exact_phases;
+  } else if (options_.max_phases > 0 && std::isfinite(mean_s)) {
+    result.kind = PhaseModel::Kind::phase_type;
+    result.phase_type = fit_phase_type(distribution, options_.max_phases);
   } else {
-    // It goes on, as if there were none, in order to name the others too.
-    reasons_.push_back({model_.slot_name(SlotId(static_cast<std::uint32_t>(slot))), law.text()});
-    row.kind = LawRow::Kind::phases;
-    row.phases.phases.push_back({1.0, std::isfinite(mean_s) ? 1.0 / mean_s : 1.0, 0.0});
+    // Record the rejection, then continue with an exponential to find any further ones.
+    rejection_reasons_.push_back(
+        {model_.slot_name(SlotId(static_cast<std::uint32_t>(slot))), distribution.to_string()});
+    result.kind = PhaseModel::Kind::phase_type;
+    result.phase_type.phases.push_back({1.0, std::isfinite(mean_s) ? 1.0 / mean_s : 1.0, 0.0});
   }
-  return row;
+  return result;
 }
 
-// ---- The chain ----------------------------------------------------------------------------------
+// ---- Building the CTMC ----
 
-bool Explorer::happens_at_once(std::size_t slot) const {
-  return state_.slots[slot].pending() && state_.speeds[slot] > 0;
+bool Explorer::is_running(std::size_t slot) const {
+  return state_.slots[slot].is_pending() && state_.slot_speeds[slot] > 0;
 }
 
-template <class Event, class Then>
-void Explorer::each_outcome(const Event& event, const Then& then) {
-  script_.clear();
+template <class Event, class OnOutcome>
+void Explorer::for_each_branch(const Event& event, const OnOutcome& on_outcome) {
+  choice_stack_.clear();
   for (;;) {
     next_choice_ = 0;
-    probability_ = 1.0;
-    at_instant_ = 0;
-    at_once_.clear();
-    earned_.clear();
-    forget_levels();
+    branch_probability_ = 1.0;
+    steps_this_instant_ = 0;
+    immediate_slots_.clear();
+    event_rewards_.clear();
+    reset_level_changes();
     event();
-    // What follows without delay, in the order in which slots fire at one instant.
+    // Fire the zero-delay slots that the event started, in slot order.
     for (;;) {
-      std::size_t first = model_.slot_count();
-      for (const std::size_t slot : at_once_) {
-        if (happens_at_once(slot)) first = std::min(first, slot);
+      std::size_t first_slot = model_.slot_count();
+      for (const std::size_t slot : immediate_slots_) {
+        if (is_running(slot)) first_slot = std::min(first_slot, slot);
       }
-      if (first == model_.slot_count()) break;
-      if (++at_instant_ > kMostEventsAtOneInstant) {
-        throw EndlessLoop(fmt::format("an endless loop at one instant: '{}' comes again and again",
-                                      model_.slot_name(SlotId(static_cast<std::uint32_t>(first)))));
+      if (first_slot == model_.slot_count()) break;
+      if (++steps_this_instant_ > kMaxEventsPerInstant) {
+        throw EndlessLoop(
+            fmt::format("an endless loop at one instant: '{}' comes again and again",
+                        model_.slot_name(SlotId(static_cast<std::uint32_t>(first_slot)))));
       }
-      fire(first);
+      fire_slot(first_slot);
     }
-    then(probability_);
-    while (!script_.empty() && script_.back().taken + 1 == script_.back().ways.size()) {
-      script_.pop_back();
+    on_outcome(branch_probability_);
+    while (!choice_stack_.empty() && choice_stack_.back().current_alternative + 1 ==
+                                         choice_stack_.back().alternatives.size()) {
+      choice_stack_.pop_back();
     }
-    if (script_.empty()) return;
-    ++script_.back().taken;
+    if (choice_stack_.empty()) return;
+    ++choice_stack_.back().current_alternative;
   }
 }
 
-void Explorer::note_outcome(double rate) {
-  for (const Earned& earned : earned_) {
-    earning_[{earned.measure, earned.fluid}] += rate * earned.amount;
+void Explorer::record_transition(double rate) {
+  for (const EventReward& reward : event_rewards_) {
+    state_reward_rates_[{reward.measure, reward.fluid}] += rate * reward.amount;
   }
-  encode();
-  canonise();
-  const StateId to = table_->number_of(key_.data());
-  if (table_->size() > options_.most_states) throw TooManyStates(options_.most_states);
-  if (target_of_.size() <= to) target_of_.resize(std::max<std::size_t>(2 * to, 1024), -1);
-  if (target_of_[to] < 0) {
-    target_of_[to] = static_cast<std::int32_t>(targets_.size());
-    targets_.push_back({to, 0.0, {}, {}});
-    targets_.back().jumps.resize(fluids_.size());
+  encode_state();
+  canonicalise_key();
+  const StateId to = state_table_->find_or_add(state_key_.data());
+  if (state_table_->size() > options_.max_states) throw TooManyStates(options_.max_states);
+  if (successor_index_.size() <= to)
+    successor_index_.resize(std::max<std::size_t>(2 * to, 1024), -1);
+  if (successor_index_[to] < 0) {
+    successor_index_[to] = static_cast<std::int32_t>(successors_.size());
+    successors_.push_back({to, 0.0, {}, {}});
+    successors_.back().level_changes.resize(fluids_.size());
   }
-  Target& target = targets_[static_cast<std::size_t>(target_of_[to])];
-  target.rate += rate;
+  Successor& successor = successors_[static_cast<std::size_t>(successor_index_[to])];
+  successor.rate += rate;
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
-    target.jumps[f].first += rate * kept_[fluids_[f]];
-    target.jumps[f].second += rate * added_[fluids_[f]];
-    for (const auto& [source, share] : poured_[fluids_[f]]) {
-      target.pours[{f, source}] += rate * share;
+    successor.level_changes[f].first += rate * level_factor_[fluids_[f]];
+    successor.level_changes[f].second += rate * level_offset_[fluids_[f]];
+    for (const auto& [source, fraction] : level_transfers_[fluids_[f]]) {
+      successor.transfers[{f, source}] += rate * fraction;
     }
   }
 }
 
-void Explorer::emit(StateId from) {
-  for (const Target& target : targets_) {
-    target_of_[target.to] = -1;
-    if (target.to != from) result_.chain.out.add(target.to, target.rate);
+void Explorer::emit_row(StateId from) {
+  for (const Successor& successor : successors_) {
+    successor_index_[successor.to] = -1;
+    if (successor.to != from) result_.chain.outgoing.add(successor.to, successor.rate);
     for (std::size_t f = 0; f < fluids_.size(); ++f) {
-      const auto [kept, set] = target.jumps[f];
-      if (kept != target.rate || set != 0) {
-        result_.fluids[f].jumps.push_back({from, target.to, target.rate, kept, set});
+      const auto [retained, added] = successor.level_changes[f];
+      if (retained != successor.rate || added != 0) {
+        result_.fluids[f].jumps.push_back({from, successor.to, successor.rate, retained, added});
       }
     }
-    for (const auto& [what, per_s] : target.pours) {
-      result_.fluids[what.first].pours.push_back({from, target.to, what.second, per_s});
+    for (const auto& [ids, per_s] : successor.transfers) {
+      result_.fluids[ids.first].transfers.push_back({from, successor.to, ids.second, per_s});
     }
   }
-  result_.chain.out.end_row();
-  targets_.clear();
-  for (const auto& [what, per_s] : earning_) {
-    if (per_s != 0) result_.earnings.push_back({from, what.first, what.second, per_s});
+  result_.chain.outgoing.end_row();
+  successors_.clear();
+  for (const auto& [ids, per_s] : state_reward_rates_) {
+    if (per_s != 0) result_.reward_rates.push_back({from, ids.first, ids.second, per_s});
   }
-  earning_.clear();
+  state_reward_rates_.clear();
 }
 
 void Explorer::explore_state(StateId from) {
-  // Not sooner: what else forbids a chain shows in the first states, and says more.
-  constexpr StateId kFirst = 512;
-  if (from == kFirst && least_states() > static_cast<double>(options_.most_states)) {
-    throw TooManyStates(options_.most_states);
+  // Delay the size check: `NotMarkovian` shows up in the first states and is more informative.
+  constexpr StateId kBoundCheckState = 512;
+  if (from == kBoundCheckState &&
+      state_count_lower_bound() > static_cast<double>(options_.max_states)) {
+    throw TooManyStates(options_.max_states);
   }
-  const std::vector<std::uint8_t> key(table_->key(from), table_->key(from) + key_.size());
-  decode(key.data());
+  const std::vector<std::uint8_t> key(state_table_->key(from),
+                                      state_table_->key(from) + state_key_.size());
+  decode_state(key.data());
   visitor_.visit(from, *this, [this](EvaluationId id) -> std::span<const double> {
-    return {memos_[index(id)].look_up().numbers, model_.evaluations[index(id)].numbers};
+    return {memos_[index(id)].look_up().numbers, model_.evaluations[index(id)].number_count};
   });
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
-    result_.fluids[f].of_state.push_back(key[key.size() - fluids_.size() + f]);
+    result_.fluids[f].flow_of_state.push_back(key[key.size() - fluids_.size() + f]);
   }
-  follow_all(key, Alike::together);
-  for (std::size_t which = 0; which < rows_.size(); ++which) {
-    // A test of n rows follows n events with n rows each: of large sets it takes fewer states.
-    constexpr std::size_t kTested = 4096;
-    const std::size_t n = rows_[which].bytes.size();
-    const std::size_t work = 1 + n * n / kTested;
-    if (from < kTested / work || from % (64 * work) == which % 64) test_exchange(from, which);
+  follow_events(key, UnitHandling::lumped);
+  for (std::size_t set_index = 0; set_index < set_layouts_.size(); ++set_index) {
+    // Verifying n units costs O(n^2), so large sets are verified in fewer states.
+    constexpr std::size_t kVerifiedStates = 4096;
+    const std::size_t n = set_layouts_[set_index].key_offsets.size();
+    const std::size_t cost = 1 + n * n / kVerifiedStates;
+    if (from < kVerifiedStates / cost || from % (64 * cost) == set_index % 64)
+      verify_symmetry(from, set_index);
   }
-  emit(from);
+  emit_row(from);
 }
 
-/// Follows everything that may happen in a state.
-void Explorer::follow_all(const std::vector<std::uint8_t>& key, Alike alike) {
-  const bool together = alike == Alike::together && !rows_.empty();
-  if (together) find_alike(key);
-  decode(key.data());
+/// Records the transitions of every event and phase change that is enabled in the state `key`.
+void Explorer::follow_events(const std::vector<std::uint8_t>& key, UnitHandling handling) {
+  const bool lumps_units = handling == UnitHandling::lumped && !set_layouts_.empty();
+  if (lumps_units) count_equivalent_units(key);
+  decode_state(key.data());
   for (const std::uint32_t slot : slots_) {
-    const bool in_row = together && row_of_slot_[slot] != kNoRow;
-    const std::uint32_t times = in_row ? stands_for_[row_of_slot_[slot]] : 1;
-    if (times == 0) continue;
-    const LawId law = state_.slots[slot].law;
-    const double speed = state_.speeds[slot];
-    if (law == kNone<LawId> || speed == 0.0) continue;
-    const LawRow& row = law_row(law, slot);
-    if (row.kind != LawRow::Kind::phases) continue;
-    const PhaseType::Phase& phase = row.phases.phases[phase_[slot]];
-    const double rate = times * phase.rate_per_s * speed;
-    if (phase.onward > 0) {
-      earned_.clear();
-      forget_levels();
+    const bool in_unit = lumps_units && unit_of_slot_[slot] != kNoUnit;
+    const std::uint32_t multiplicity = in_unit ? unit_multiplicity_[unit_of_slot_[slot]] : 1;
+    if (multiplicity == 0) continue;
+    const DistributionId distribution = state_.slots[slot].distribution;
+    const double speed = state_.slot_speeds[slot];
+    if (distribution == kNone<DistributionId> || speed == 0.0) continue;
+    const PhaseModel& representation = phase_model(distribution, slot);
+    if (representation.kind != PhaseModel::Kind::phase_type) continue;
+    const PhaseType::Phase& phase = representation.phase_type.phases[phase_[slot]];
+    const double rate = multiplicity * phase.rate_per_s * speed;
+    if (phase.continue_probability > 0) {
+      event_rewards_.clear();
+      reset_level_changes();
       ++phase_[slot];
-      note_outcome(rate * phase.onward);
+      record_transition(rate * phase.continue_probability);
       --phase_[slot];
     }
-    if (phase.onward >= 1.0) continue;
-    bool fresh = true;
-    each_outcome(
+    if (phase.continue_probability >= 1.0) continue;
+    bool is_decoded = true;
+    for_each_branch(
         [&] {
-          if (!fresh) decode(key.data());
-          fresh = false;
-          fire(slot);
+          if (!is_decoded) decode_state(key.data());
+          is_decoded = false;
+          fire_slot(slot);
         },
         [&](double probability) {
           if (probability > 0) {
-            note_outcome(rate * (1.0 - phase.onward) * probability);
+            record_transition(rate * (1.0 - phase.continue_probability) * probability);
           }
         });
-    decode(key.data());
+    decode_state(key.data());
   }
 }
 
-Explored Explorer::run() {
+StateSpace Explorer::run() {
   for (const std::uint32_t f : fluids_) {
-    Explored::FluidRow row;
-    row.fluid = FluidId(f);
-    row.initial = model_.initial.fluids[f].level;
-    result_.fluids.push_back(std::move(row));
+    StateSpace::FluidDynamics dynamics;
+    dynamics.fluid = FluidId(f);
+    dynamics.initial_level = model_.initial_state.fluids[f].level;
+    result_.fluids.push_back(std::move(dynamics));
   }
-  // The start: laws of lives begin, then every reaction wakes.
-  bool levels_taken = false;
-  each_outcome(
+  // Find the initial distribution: start every time to failure, then wake every reaction.
+  bool has_initial_levels = false;
+  for_each_branch(
       [&] {
-        put_back();
+        reset_module();
         for (const std::uint32_t m : modes_) {
-          begin(m, model_.modes[m].life);
-          const bool remembers = law_row(model_.modes[m].life, m).phases.phases.size() > 1;
-          if (remembers && model_.modes[m].age_s > 0) {
+          start_slot(m, model_.modes[m].lifetime);
+          const bool has_phases =
+              phase_model(model_.modes[m].lifetime, m).phase_type.phases.size() > 1;
+          if (has_phases && model_.modes[m].initial_age_s > 0) {
             throw NotMarkovian(
                 {{model_.modes[m].name, "", "phases do not know an age at the start"}});
           }
@@ -431,111 +447,116 @@ Explored Explorer::run() {
         for (const std::uint32_t r : reactions_) {
           wakes_.push_back({ReactionId(r), {Wake::By::begin, 0}});
         }
-        react();
+        run_reactions();
       },
       [&](double probability) {
         if (probability == 0) return;
-        encode();
-        canonise();
-        const StateId state = table_->number_of(key_.data());
+        encode_state();
+        canonicalise_key();
+        const StateId state = state_table_->find_or_add(state_key_.data());
         auto& starts = result_.chain.initial;
-        const auto known = std::find_if(starts.begin(), starts.end(),
-                                        [&](const auto& start) { return start.first == state; });
-        known == starts.end() ? starts.emplace_back(state, probability)
-                              : * known = {state, known->second + probability};
-        for (std::size_t f = 0; !levels_taken && f < fluids_.size(); ++f) {
-          const std::size_t row = fluids_[f];
-          result_.fluids[f].initial = kept_[row] * result_.fluids[f].initial + added_[row];
+        const auto existing = std::find_if(starts.begin(), starts.end(),
+                                           [&](const auto& start) { return start.first == state; });
+        existing == starts.end() ? starts.emplace_back(state, probability)
+                                 : * existing = {state, existing->second + probability};
+        for (std::size_t f = 0; !has_initial_levels && f < fluids_.size(); ++f) {
+          const std::size_t fluid_index = fluids_[f];
+          result_.fluids[f].initial_level =
+              level_factor_[fluid_index] * result_.fluids[f].initial_level +
+              level_offset_[fluid_index];
         }
-        levels_taken = true;
+        has_initial_levels = true;
       });
-  for (StateId state = 0; state < table_->size(); ++state) {
+  for (StateId state = 0; state < state_table_->size(); ++state) {
     if (state % 4096 == 0) {
-      stop_if(options_.interrupted);
-      if (options_.progress) options_.progress(table_->size(), state);
-      if (state > 0 && !reasons_.empty()) break;
+      throw_if_interrupted(options_.interrupted);
+      if (options_.on_progress) options_.on_progress(state_table_->size(), state);
+      if (state > 0 && !rejection_reasons_.empty()) break;
     }
     explore_state(state);
   }
-  if (!reasons_.empty()) throw NotMarkovian(std::move(reasons_));
+  if (!rejection_reasons_.empty()) throw NotMarkovian(std::move(rejection_reasons_));
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
-    result_.fluids[f].flows = flow_codes_[fluid_column_[fluids_[f]]].values();
+    result_.fluids[f].distinct_flows = flow_codebooks_[fluid_codebook_index_[fluids_[f]]].values();
   }
-  if (!earns_from_fluids_) result_.fluids.clear();
-  leave();
+  if (!has_fluid_rewards_) result_.fluids.clear();
+  release_workspace();
   return std::move(result_);
 }
 
 namespace {
 
-std::string text_of(const std::vector<NotMarkovian::Reason>& reasons) {
+std::string format_reasons(const std::vector<NotMarkovian::Reason>& reasons) {
   std::string text;
   for (const NotMarkovian::Reason& reason : reasons) {
-    text += fmt::format("{}{}: {}{}{}", text.empty() ? "" : "; ", reason.slot, reason.law,
-                        reason.law.empty() ? "" : " ", reason.why);
+    text +=
+        fmt::format("{}{}: {}{}{}", text.empty() ? "" : "; ", reason.slot_name, reason.distribution,
+                    reason.distribution.empty() ? "" : " ", reason.problem);
   }
   return text;
 }
 
 }  // namespace
 
-NotMarkovian::NotMarkovian(std::vector<Reason> all)
-    : std::runtime_error(text_of(all)), reasons_(std::move(all)) {
-  std::vector<Reason> once;
+NotMarkovian::NotMarkovian(std::vector<Reason> all_reasons)
+    : std::runtime_error(format_reasons(all_reasons)), reasons_(std::move(all_reasons)) {
+  std::vector<Reason> unique_reasons;
   for (Reason& reason : reasons_) {
-    if (std::none_of(once.begin(), once.end(),
-                     [&](const Reason& known) { return known == reason; })) {
-      once.push_back(std::move(reason));
+    if (std::none_of(unique_reasons.begin(), unique_reasons.end(),
+                     [&](const Reason& other) { return other == reason; })) {
+      unique_reasons.push_back(std::move(reason));
     }
   }
-  reasons_ = std::move(once);
+  reasons_ = std::move(unique_reasons);
 }
 
 TooManyStates::TooManyStates(std::size_t limit)
-    : std::runtime_error(fmt::format("more than {} states", limit)), most(limit) {}
+    : std::runtime_error(fmt::format("more than {} states", limit)), max_states(limit) {}
 
-Exploration::Exploration(const Model& model, Modules& modules, const ExploreOptions& options)
+ModuleExplorer::ModuleExplorer(const Model& model, ModulePartition& modules,
+                               const ExploreOptions& options)
     : model_(model), modules_(modules), options_(options) {}
 
-Exploration::~Exploration() = default;
+ModuleExplorer::~ModuleExplorer() = default;
 
-std::optional<Explored> Exploration::explore(const std::vector<std::size_t>& atoms,
-                                             StateVisitor& visitor) {
-  // An explorer that throws has not put its part back: then the next one begins anew.
-  auto whole =
-      whole_ ? std::move(whole_) : std::make_unique<WholeModel>(model_, modules_, options_);
+std::optional<StateSpace> ModuleExplorer::explore(const std::vector<std::size_t>& atoms,
+                                                  StateVisitor& visitor) {
+  // An explorer that throws leaves the workspace dirty, so keep it only after a success.
+  auto workspace = workspace_ ? std::move(workspace_)
+                              : std::make_unique<ExplorerWorkspace>(model_, modules_, options_);
   try {
-    Explored explored = Explorer(*whole, atoms, visitor).run();
-    whole_ = std::move(whole);
-    return explored;
-  } catch (const Joined&) {
+    StateSpace space = Explorer(*workspace, atoms, visitor).run();
+    workspace_ = std::move(workspace);
+    return space;
+  } catch (const ModulesMerged&) {
     return std::nullopt;
   }
 }
 
-std::optional<Explored> explore(const Model& model, Modules& modules,
-                                const std::vector<std::size_t>& atoms,
-                                const ExploreOptions& options, StateVisitor& visitor) {
-  return Exploration(model, modules, options).explore(atoms, visitor);
+std::optional<StateSpace> explore_module(const Model& model, ModulePartition& modules,
+                                         const std::vector<std::size_t>& atoms,
+                                         const ExploreOptions& options, StateVisitor& visitor) {
+  return ModuleExplorer(model, modules, options).explore(atoms, visitor);
 }
 
-std::vector<NotMarkovian::Reason> laws_with_memory(const Model& model) {
+std::vector<NotMarkovian::Reason> find_non_markovian(const Model& model) {
   std::vector<NotMarkovian::Reason> reasons;
-  const auto look = [&](LawId id, const std::string& slot) {
-    const Law& law = model.law(id);
-    if (law.mean() > 0 && !law.memoryless_rate() && !phases_of(law))
-      reasons.push_back({slot, law.text()});
+  const auto check_distribution = [&](DistributionId id, const std::string& slot_name) {
+    const Distribution& distribution = model.distribution(id);
+    if (distribution.mean() > 0 && !distribution.memoryless_rate() &&
+        !exact_phase_type(distribution))
+      reasons.push_back({slot_name, distribution.to_string()});
   };
   for (const Mode& mode : model.modes) {
-    look(mode.life, mode.name);
-    look(mode.repair, mode.name);
-    if (mode.keeps_age && !model.law(mode.life).memoryless_rate()) {
+    check_distribution(mode.lifetime, mode.name);
+    check_distribution(mode.repair_time, mode.name);
+    if (mode.keeps_age && !model.distribution(mode.lifetime).memoryless_rate()) {
       reasons.push_back({mode.name, "", "a repair leaves the part as old as it was"});
     }
   }
-  for (const ComponentId id : model.restarts) {
+  for (const ComponentId id : model.restartable_components) {
     const Component& component = model.components[index(id)];
-    look(component.restart, component.name + "#restart");
+    check_distribution(component.restart_time, component.name + "#restart");
   }
   return reasons;
 }

@@ -1,5 +1,8 @@
-// Exploring: the third who runs a model. Where a simulator draws, this one notes rates and follows
-// every choice, by running the very same handlers; what comes out is a Markov chain.
+// State space exploration: turns a model into a CTMC by running the simulator's own event handlers.
+// Where the simulator draws a random number, the explorer records a rate or follows every outcome.
+//
+// This folder is the numerical solver; start here. chain.hpp defines the CTMC, steady_state.hpp and
+// transient.hpp solve it, and combine.hpp combines independent modules. studies/exact drives them.
 #pragma once
 
 #include <atomic>
@@ -13,19 +16,19 @@
 
 #include "engine/base/interrupted.hpp"
 #include "engine/contract/model.hpp"
-#include "engine/run/memo.hpp"
+#include "engine/run/evaluation_cache.hpp"
 #include "engine/solve/chain.hpp"
 #include "engine/solve/phase_type.hpp"
 
 namespace nines {
 
-/// A model of which no chain can be made, and why.
+/// Thrown when a model cannot be expressed as a CTMC. Lists the causes.
 class NotMarkovian : public std::runtime_error {
  public:
   struct Reason {
-    std::string slot;  ///< "db-1/disk", or the name of a timer
-    std::string law;   ///< the one that has a memory; empty: it is something else
-    std::string why = "has a memory";
+    std::string slot_name;     ///< a failure mode such as "db-1/disk", a timer or a fluid
+    std::string distribution;  ///< the unsupported distribution; empty for other problems
+    std::string problem = "has a memory";
     bool operator==(const Reason&) const = default;
   };
   explicit NotMarkovian(std::vector<Reason> reasons);
@@ -35,171 +38,172 @@ class NotMarkovian : public std::runtime_error {
   std::vector<Reason> reasons_;
 };
 
-/// More states than were allowed.
+/// Thrown when the state space exceeds its size limit.
 class TooManyStates : public std::runtime_error {
  public:
-  explicit TooManyStates(std::size_t most);
-  std::size_t most = 0;
+  explicit TooManyStates(std::size_t max_states);
+  std::size_t max_states = 0;
 };
 
-/// Parts of a model that never touch one another: no reaction of one reads, or acts on, what
-/// belongs to another. Each is a chain of its own, independent of the others. What only a gate or
-/// an evaluation brings together stays apart.
+/// A union-find partition of a model into modules. No reaction of one module reads or changes
+/// another, so each is an independent CTMC. Modules may still feed the same gate or evaluation.
 ///
-/// Begins with what reactions declare that they watch, and learns the rest from what they do: an
-/// explorer that runs one module while all others stand still joins what its reactions touch.
-class Modules {
+/// The partition starts from the watches that reactions declare. The explorer merges modules
+/// further when a reaction accesses an atom outside its own module.
+class ModulePartition {
  public:
-  explicit Modules(const Model& model);
+  explicit ModulePartition(const Model& model);
 
-  /// Everything that changes is one atom: a component with its modes, a cell, a timer, a fluid, a
-  /// reaction.
-  std::size_t atom(ComponentId id) const { return index(id); }
-  std::size_t atom(CellId id) const { return components_ + index(id); }
-  std::size_t atom(TimerId id) const { return components_ + cells_ + index(id); }
-  std::size_t atom(FluidId id) const { return components_ + cells_ + timers_ + index(id); }
-  std::size_t atom(ReactionId id) const {
-    return components_ + cells_ + timers_ + fluids_ + index(id);
+  /// Returns the index of an atom, the smallest element of the partition: a component with its
+  /// modes, a cell, a timer, a fluid or a reaction.
+  std::size_t atom_of(ComponentId id) const { return index(id); }
+  std::size_t atom_of(CellId id) const { return component_count_ + index(id); }
+  std::size_t atom_of(TimerId id) const { return component_count_ + cell_count_ + index(id); }
+  std::size_t atom_of(FluidId id) const {
+    return component_count_ + cell_count_ + timer_count_ + index(id);
   }
-  std::size_t atoms() const { return parent_.size(); }
+  std::size_t atom_of(ReactionId id) const {
+    return component_count_ + cell_count_ + timer_count_ + fluid_count_ + index(id);
+  }
+  std::size_t atom_count() const { return parent_.size(); }
 
-  std::size_t of(std::size_t atom) const;  ///< a name for its module
-  void join(std::size_t a, std::size_t b);
-  /// Joins an atom and all that a signal follows from.
-  void join(std::size_t atom, SignalId signal);
-  bool apart(std::size_t a, std::size_t b) const { return of(a) != of(b); }
-  bool apart(std::size_t atom, SignalId signal) const;
+  std::size_t module_of(std::size_t atom) const;  ///< returns the module's lowest atom as its id
+  void merge(std::size_t a, std::size_t b);
+  /// Merges the module of `atom` with the modules of all leaves on which `signal` depends.
+  void merge(std::size_t atom, SignalId signal);
+  bool are_separate(std::size_t a, std::size_t b) const { return module_of(a) != module_of(b); }
+  bool depends_on_other_module(std::size_t atom, SignalId signal) const;
 
-  /// By module its atoms, those of components that can fail or of reactions; modules in the order
-  /// of their first atom.
-  std::vector<std::vector<std::size_t>> list() const;
-  /// All modules as one.
-  void join_all();
+  /// Returns the atoms of each module that has a failure mode or a reaction, ordered by first atom.
+  std::vector<std::vector<std::size_t>> active_modules() const;
+  void merge_all();
 
  private:
-  void visit(SignalId signal, const std::function<void(std::size_t)>& atom) const;
+  void for_each_leaf_atom(SignalId signal, const std::function<void(std::size_t)>& callback) const;
 
   const Model& model_;
-  std::size_t components_, cells_, timers_, fluids_;
+  std::size_t component_count_, cell_count_, timer_count_, fluid_count_;
   mutable std::vector<std::size_t> parent_;
-  mutable std::vector<std::uint32_t> seen_;  ///< by signal: in which walk it was met last
-  mutable std::uint32_t walk_ = 0;
+  mutable std::vector<std::uint32_t> last_walk_;  ///< by signal: the last walk that visited it
+  mutable std::uint32_t current_walk_ = 0;
 };
 
-/// Rows of which any two may change places without anything changing but names: states that differ
-/// only in that are one. Rows hold what is theirs in the same order.
-struct Interchangeable {
-  struct Row {
-    std::vector<ComponentId> components;  ///< with their modes and restarts
+/// Symmetric units, such as identical servers: swapping any two changes only names. States that
+/// differ only by such swaps are lumped. All units list their contents in corresponding order.
+struct InterchangeableSet {
+  struct SymmetricUnit {
+    std::vector<ComponentId> components;  ///< including their failure modes and restarts
     std::vector<CellId> cells;
     std::vector<TimerId> timers;
     std::vector<FluidId> fluids;
   };
-  std::vector<Row> rows;
+  std::vector<SymmetricUnit> units;
 };
 
-/// Rows that were said to be interchangeable are not: what one of them does differs.
+/// Thrown when the units of an `InterchangeableSet` turn out to behave differently.
 class NotInterchangeable : public std::runtime_error {
  public:
-  explicit NotInterchangeable(std::size_t in_options)
-      : std::runtime_error("parts that look alike behave differently"), set(in_options) {}
-  std::size_t set;  ///< which one of the options
+  explicit NotInterchangeable(std::size_t index_in_options)
+      : std::runtime_error("parts that look alike behave differently"),
+        set_index(index_in_options) {}
+  std::size_t set_index;  ///< index into `ExploreOptions::interchangeable_sets`
 };
 
 struct ExploreOptions {
-  std::size_t most_states = 5'000'000;
-  int phases = 0;  ///< of a law that has a memory: 0 refuses it
-  /// Sets of rows, no two of which share anything. What is said is tested: every state of the first
-  /// few thousand, and some of the others, is explored once more with its rows exchanged.
-  std::vector<Interchangeable> interchangeable = {};
-  /// Told now and then; also where to ask whether to stop.
-  std::function<void(std::size_t found, std::size_t explored)> progress = {};
+  std::size_t max_states = 5'000'000;
+  int max_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting
+  /// Disjoint sets of units to lump. The symmetry is verified: the first few thousand states, and a
+  /// sample of the rest, are explored a second time with the units permuted.
+  std::vector<InterchangeableSet> interchangeable_sets = {};
+  /// Called every 4,096 states with the numbers of states found and explored so far.
+  std::function<void(std::size_t found, std::size_t explored)> on_progress = {};
   const std::atomic<bool>* interrupted = nullptr;
 };
 
-/// What exploring has found, by state.
-struct Explored {
+/// The result of exploration: the CTMC, with the rewards and fluid dynamics of each state.
+struct StateSpace {
   MarkovChain chain;
-  /// What is earned per second in a state: the rates of the events that earn, times the amounts.
-  struct Earning {
+  /// The reward rate of a measure in a state: the sum over events of event rate * amount.
+  struct RewardRate {
     StateId state;
     MeasureId measure;
-    FluidId fluid;  ///< none; else the amount is per unit of its level
-    double per_s;
+    FluidId fluid;  ///< if not kNone, the amount is per unit of this fluid's level
+    double amount_per_s;
   };
-  std::vector<Earning> earnings;
+  std::vector<RewardRate> reward_rates;
 
-  /// A fluid that somebody earns from: how it flows in each state and what becomes of it in jumps.
-  struct Flow {
-    Fluid::Flow flow = Fluid::Flow::linear;
+  /// How a fluid's level changes within a state: at `slope`, or towards `target` at `rate`.
+  struct FlowParameters {
+    FluidState::Flow kind = FluidState::Flow::linear;
     double slope = 0.0;
     double target = 0.0;
     double rate = 0.0;
-    auto operator<=>(const Flow&) const = default;
+    auto operator<=>(const FlowParameters&) const = default;
   };
-  struct FluidRow {
+  struct FluidDynamics {
     FluidId fluid{};
-    double initial = 0.0;                ///< level at the start
-    std::vector<Flow> flows;             ///< that occur
-    std::vector<std::uint8_t> of_state;  ///< by state: which
-    /// Jumps that change its level: the sum over those from one state to another of rate * factor,
-    /// and of rate * what is added. Other jumps keep it.
-    struct Jump {
+    double initial_level = 0.0;
+    std::vector<FlowParameters> distinct_flows;
+    std::vector<std::uint8_t> flow_of_state;  ///< by state: index into `distinct_flows`
+    /// The events from one state to another, if any of them sets level = factor * level + amount.
+    /// Holds their sums of rate, rate * factor and rate * amount. Other transitions keep the level.
+    struct LevelJump {
       StateId from;
       StateId to;
       double rate_per_s;
-      double kept_per_s;
-      double set_per_s;
+      double retained_per_s;
+      double added_per_s;
     };
-    std::vector<Jump> jumps;
-    /// Jumps in which another fluid is poured into this one: the sum of rate * share.
-    struct Pour {
+    std::vector<LevelJump> jumps;
+    /// The events that add a fraction of `source` to this fluid, as the sum of rate * fraction.
+    struct LevelTransfer {
       StateId from;
       StateId to;
       FluidId source;
-      double per_s;
+      double fraction_per_s;
     };
-    std::vector<Pour> pours;
+    std::vector<LevelTransfer> transfers;
   };
-  std::vector<FluidRow> fluids;
+  std::vector<FluidDynamics> fluids;
 };
 
-/// Told of every state, when it is explored: what is so while it lasts.
+/// Called once for each state, in order of state id, to read the model in that state.
 class StateVisitor {
  public:
   virtual ~StateVisitor() = default;
-  /// `numbers` gives what an evaluation says beside its outputs.
-  virtual void visit(StateId state, const Reading& reading,
-                     const std::function<std::span<const double>(EvaluationId)>& numbers) = 0;
+  /// `numeric_outputs` returns the numbers that an evaluation computes in this state.
+  virtual void visit(
+      StateId state, const StateView& view,
+      const std::function<std::span<const double>(EvaluationId)>& numeric_outputs) = 0;
 };
 
-struct WholeModel;
+struct ExplorerWorkspace;
 
-/// Explores one module after another, at the cost of what is theirs: many small ones are cheap.
-class Exploration {
+/// Explores modules one at a time. They share a workspace, so each costs only its own size.
+class ModuleExplorer {
  public:
-  Exploration(const Model& model, Modules& modules, const ExploreOptions& options);
-  ~Exploration();
+  ModuleExplorer(const Model& model, ModulePartition& modules, const ExploreOptions& options);
+  ~ModuleExplorer();
 
-  /// Explores the module with `atoms`, while all else stays as it is at the start. Nothing, and
-  /// `modules` has learnt, if a reaction touches what belongs to another module: then explore anew.
-  /// Throws NotMarkovian, TooManyStates, NotInterchangeable, Interrupted.
-  std::optional<Explored> explore(const std::vector<std::size_t>& atoms, StateVisitor& visitor);
+  /// Explores the module made of `atoms`, with the rest of the model in its initial state. If a
+  /// reaction accesses another module, merges the two and returns nullopt; the caller must retry.
+  /// Throws `NotMarkovian`, `TooManyStates`, `NotInterchangeable` or `Interrupted`.
+  std::optional<StateSpace> explore(const std::vector<std::size_t>& atoms, StateVisitor& visitor);
 
  private:
   const Model& model_;
-  Modules& modules_;
+  ModulePartition& modules_;
   const ExploreOptions& options_;
-  std::unique_ptr<WholeModel> whole_;
+  std::unique_ptr<ExplorerWorkspace> workspace_;
 };
 
-/// One module alone.
-std::optional<Explored> explore(const Model& model, Modules& modules,
-                                const std::vector<std::size_t>& atoms,
-                                const ExploreOptions& options, StateVisitor& visitor);
+/// Explores a single module with a temporary `ModuleExplorer`.
+std::optional<StateSpace> explore_module(const Model& model, ModulePartition& modules,
+                                         const std::vector<std::size_t>& atoms,
+                                         const ExploreOptions& options, StateVisitor& visitor);
 
-/// The laws that have a memory, with the slots that have them, as far as the tables of the model
-/// tell: failures, repairs and restarts. Those of timers show when they are started.
-std::vector<NotMarkovian::Reason> laws_with_memory(const Model& model);
+/// Returns the failure, repair and restart times that are not phase-type, and the ageing modes that
+/// keep their age across repairs. The distributions of timers are only known during exploration.
+std::vector<NotMarkovian::Reason> find_non_markovian(const Model& model);
 
 }  // namespace nines

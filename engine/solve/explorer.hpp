@@ -1,5 +1,5 @@
-// The explorer itself, told in three files: explore.cpp the chain, explorer_state.cpp states and
-// their keys, explorer_acts.cpp what events and handlers do.
+// The internals of state space exploration. explore.cpp builds the CTMC, explorer_state.cpp encodes
+// and lumps states, and explorer_events.cpp runs events and implements `Context`.
 #pragma once
 
 #include <algorithm>
@@ -15,21 +15,21 @@
 
 namespace nines {
 
-/// Something touched what belongs to another module.
-struct Joined {};
+/// Thrown to abandon an exploration after a reaction has accessed another module.
+struct ModulesMerged {};
 
-/// Values of one kind that occur, by a small number; number 0 is the first that is asked for.
+/// Assigns small integer codes to distinct values, in order of first use from 0.
 template <class T>
-class Codes {
+class Codebook {
  public:
-  std::size_t of(const T& value, std::size_t most) {
-    constexpr std::size_t kFew = 8;
-    for (std::size_t i = 0; i < std::min(kFew, values_.size()); ++i) {
+  std::size_t find_or_add(const T& value, std::size_t max_code) {
+    constexpr std::size_t kLinearSearchLimit = 8;
+    for (std::size_t i = 0; i < std::min(kLinearSearchLimit, values_.size()); ++i) {
       if (values_[i] == value) return i;
     }
-    const auto [it, fresh] = number_.emplace(value, values_.size());
-    if (fresh) {
-      CHECK(values_.size() <= most, "more than {} values of one field of the state", most);
+    const auto [it, inserted] = code_by_value_.emplace(value, values_.size());
+    if (inserted) {
+      CHECK(values_.size() <= max_code, "more than {} values of one field of the state", max_code);
       values_.push_back(value);
     }
     return it->second;
@@ -39,274 +39,283 @@ class Codes {
 
  private:
   std::vector<T> values_;
-  std::map<T, std::size_t> number_;
+  std::map<T, std::size_t> code_by_value_;
 };
 
-/// A slot as the key has it. Of a mode that has not failed neither law nor speed: both follow
-/// from the rest.
-struct SlotCode {
-  LawId law = kNone<LawId>;
+/// A slot's contribution to the state key. A mode that has not failed stores only `phase`, because
+/// the rest of the state implies its distribution and speed.
+struct SlotValue {
+  DistributionId distribution = kNone<DistributionId>;
   double speed = 0.0;
   std::uint8_t phase = 0;
-  auto operator<=>(const SlotCode&) const = default;
+  auto operator<=>(const SlotValue&) const = default;
 };
-/// What a law is to the chain.
-struct LawRow {
-  enum class Kind : std::uint8_t { unknown, at_once, never, phases };
-  Kind kind = Kind::unknown;
-  PhaseType phases;
+/// How the CTMC represents a distribution: as no delay, as never firing, or as exponential phases.
+struct PhaseModel {
+  enum class Kind : std::uint8_t { not_computed, immediate, never, phase_type };
+  Kind kind = Kind::not_computed;
+  PhaseType phase_type;
 };
 
-/// What explorers of one model share, by the rows of all of it: made once, so that a module costs
-/// what is its own. Between them all is as it is at the start of a run.
-struct WholeModel {
-  WholeModel(const Model& model, Modules& modules, const ExploreOptions& options);
+/// Model-sized arrays that successive explorers reuse, so that each costs only the size of its
+/// module. Between explorations, `state` equals the model's initial state.
+struct ExplorerWorkspace {
+  ExplorerWorkspace(const Model& model, ModulePartition& modules, const ExploreOptions& options);
 
   const Model& model;
-  Modules& modules;
+  ModulePartition& modules;
   const ExploreOptions& options;
   State state;
-  std::vector<std::uint8_t> phase;  ///< by slot
-  std::vector<LawRow> laws;
-  std::vector<LawId> law_class;  ///< by law: the first that is equal
+  std::vector<std::uint8_t> phase;  ///< current phase of each slot
+  std::vector<PhaseModel> phase_models;
+  /// Maps each distribution to the first one with the same definition and attendant.
+  std::vector<DistributionId> canonical_distribution;
 
-  // What the explorer at work owns.
-  std::vector<std::uint8_t> is_ours;         ///< by atom
-  std::vector<std::uint8_t> signal_is_ours;  ///< 0: not asked yet
+  std::vector<std::uint8_t> atom_in_module;    ///< 1 for atoms of the module being explored
+  std::vector<std::uint8_t> signal_in_module;  ///< 1 once a signal is known to be in that module
 
-  // What is interchangeable has its codes in common: those of the first row.
-  std::vector<std::uint32_t> slot_column, component_column, fluid_column;
-  std::vector<Codes<SlotCode>> slot_codes;
-  std::vector<Codes<double>> operating_codes;
-  std::vector<Codes<Explored::Flow>> flow_codes;
+  // Interchangeable units share their first unit's codebooks, so equal states get equal codes.
+  std::vector<std::uint32_t> slot_codebook_index, component_codebook_index, fluid_codebook_index;
+  std::vector<Codebook<SlotValue>> slot_codebooks;
+  std::vector<Codebook<double>> speed_codebooks;
+  std::vector<Codebook<StateSpace::FlowParameters>> flow_codebooks;
 
-  std::vector<Memo> memos;  ///< by evaluation
-  std::vector<std::uint8_t> is_unsettled;
-  /// Evaluations of which somebody watches the numbers, and these as the watchers know them.
-  std::vector<std::pair<std::uint32_t, std::vector<double>>> watched;
+  std::vector<EvaluationCache> memos;  ///< cached results of each evaluation
+  std::vector<std::uint8_t> is_evaluation_dirty;
+  /// Each evaluation whose numeric outputs are watched, with the values its watchers last saw.
+  std::vector<std::pair<std::uint32_t, std::vector<double>>> watched_numbers;
 
-  std::vector<double> kept;   ///< by fluid: its level is so many times what it was before the event
-  std::vector<double> added;  ///< plus this
-  /// Plus these shares of what others were before the event.
-  std::vector<std::vector<std::pair<FluidId, double>>> poured;
+  /// By fluid: the current event sets level = level_factor * old level + level_offset.
+  std::vector<double> level_factor;
+  std::vector<double> level_offset;
+  /// By fluid: the fractions of other fluids' old levels that the current event also adds.
+  std::vector<std::vector<std::pair<FluidId, double>>> level_transfers;
 
  private:
-  void find_columns();
+  void share_codebooks();
 };
 
+/// Explores the state space of one module. Acts as the `Context` of its reactions.
 class Explorer final : public Context {
  public:
-  Explorer(WholeModel& whole, const std::vector<std::size_t>& atoms, StateVisitor& visitor);
+  Explorer(ExplorerWorkspace& workspace, const std::vector<std::size_t>& atoms,
+           StateVisitor& visitor);
 
-  /// Then all is as it was before.
-  Explored run();
+  /// Explores the module breadth-first. Restores the workspace unless it throws.
+  StateSpace run();
 
-  // Reading and Context.
+  // Overrides of `StateView` and `Context`.
   double number(EvaluationId, std::size_t i) const override;
-  void start(TimerId, LawId) override;
+  void start(TimerId, DistributionId) override;
   void cancel(TimerId) override;
-  void speed(TimerId, double speed) override;
-  void repair(ModeId) override;
-  void repair_speed(ModeId, double speed) override;
+  void set_speed(TimerId, double speed) override;
+  void start_repair(ModeId) override;
+  void set_repair_speed(ModeId, double speed) override;
   void fail(ModeId) override;
   void renew(ModeId) override;
-  void operate(ComponentId, double speed) override;
+  void set_operating_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
   void set(CellId, int value) override;
   std::size_t choose(std::span<const double> weights) override;
-  void earn(MeasureId, Amount) override;
-  void flow(FluidId, double slope_per_s) override;
-  void flow(FluidId, double target, double rate_per_s) override;
-  void level(FluidId, double value) override;
-  void scale(FluidId, double factor) override;
-  void raise(FluidId, FluidId by, FluidId at_most) override;
-  void lower(FluidId, FluidId by, bool sure) override;
-  void when(FluidId, double level, TimerId) override;
+  void add_reward(MeasureId, RewardAmount) override;
+  void set_flow(FluidId, double slope_per_s) override;
+  void relax_towards(FluidId, double target, double rate_per_s) override;
+  void set_level(FluidId, double value) override;
+  void scale_level(FluidId, double factor) override;
+  void raise_level(FluidId, FluidId source_fluid, FluidId cap) override;
+  void lower_level(FluidId, FluidId source_fluid, bool is_sufficient) override;
+  void start_at_level(FluidId, double level, TimerId) override;
 
  private:
   const State& state() const override { return state_; }
-  bool value_of(SignalId) const override;
-  bool up_of(ComponentId id) const override {
-    touch(modules_.atom(id));
-    return state_.down[index(id)] == 0;
+  bool read_signal(SignalId) const override;
+  bool read_is_up(ComponentId id) const override {
+    check_access(modules_.atom_of(id));
+    return state_.down_counts[index(id)] == 0;
   }
-  bool failed_of(ModeId id) const override {
-    touch(modules_.atom(model_.modes[index(id)].component));
-    return state_.failed[index(id)] != 0;
+  bool read_has_failed(ModeId id) const override {
+    check_access(modules_.atom_of(model_.modes[index(id)].component));
+    return state_.mode_failed[index(id)] != 0;
   }
-  bool restarting_of(ComponentId id) const override {
-    touch(modules_.atom(id));
-    return state_.restarting[index(id)] != 0;
+  bool read_is_restarting(ComponentId id) const override {
+    check_access(modules_.atom_of(id));
+    return state_.is_restarting[index(id)] != 0;
   }
-  int cell_of(CellId id) const override {
-    touch(modules_.atom(id));
+  int read_cell(CellId id) const override {
+    check_access(modules_.atom_of(id));
     return state_.cells[index(id)];
   }
-  bool pending_of(TimerId id) const override {
-    touch(modules_.atom(id));
-    return state_.slots[index(model_.slot(id))].pending();
+  bool read_is_pending(TimerId id) const override {
+    check_access(modules_.atom_of(id));
+    return state_.slots[index(model_.slot(id))].is_pending();
   }
-  void put_back();
-  void leave();
-  void touch(std::size_t atom) const;
-  const LawRow& law_row(LawId law, std::size_t slot);
+  void reset_module();
+  void release_workspace();
+  void check_access(std::size_t atom) const;
+  const PhaseModel& phase_model(DistributionId distribution, std::size_t slot);
 
-  void find_rows();
-  std::vector<std::uint8_t> fail_together();
-  double least_states();
-  void canonise();
-  std::size_t number_of(std::int32_t set, std::uint32_t row) const {
-    return rows_[static_cast<std::size_t>(set)].first + row;
+  void locate_units();
+  std::vector<std::uint8_t> find_concurrent_failures();
+  double state_count_lower_bound();
+  void canonicalise_key();
+  std::size_t global_unit_index(std::int32_t set, std::uint32_t unit) const {
+    return set_layouts_[static_cast<std::size_t>(set)].first_unit + unit;
   }
-  void sign_rows();
-  bool single_out();
-  void find_alike(const std::vector<std::uint8_t>& key);
-  void permute(const std::vector<std::size_t>& order, std::size_t which);
-  void test_exchange(StateId from, std::size_t which);
-  void encode();
-  void decode(const std::uint8_t* key);
-  /// Whether rows that are alike are followed once for all of them, or each by itself.
-  enum class Alike : std::uint8_t { together, apart };
-  void follow_all(const std::vector<std::uint8_t>& key, Alike alike);
-  bool happens_at_once(std::size_t slot) const;
+  void compute_signatures();
+  bool break_signature_tie();
+  void count_equivalent_units(const std::vector<std::uint8_t>& key);
+  void permute_units(const std::vector<std::size_t>& destination, std::size_t set_index);
+  void verify_symmetry(StateId from, std::size_t set_index);
+  void encode_state();
+  void decode_state(const std::uint8_t* key);
+  /// Whether the events of units in equal states are followed once for all, or for each unit.
+  enum class UnitHandling : std::uint8_t { lumped, separate };
+  void follow_events(const std::vector<std::uint8_t>& key, UnitHandling handling);
+  bool is_running(std::size_t slot) const;
 
-  void flip(std::size_t signal, bool value);
-  void settle_signals(bool wake);
-  void set_down(std::size_t component, std::uint16_t reasons);
-  void set_clocks(std::size_t component);
+  void propagate_signal(std::size_t signal, bool value);
+  void settle_signals(bool wake_watchers);
+  void set_down_count(std::size_t component, std::uint16_t down_count);
+  void update_ageing_speeds(std::size_t component);
   void set_cell(std::size_t cell, int value);
-  void begin(std::size_t slot, LawId law);
-  void end(std::size_t slot);
-  void mode_fails(std::size_t mode);
-  void mode_repaired(std::size_t mode);
-  void fire(std::size_t slot);
-  void react();
-  bool tell_attendant(LawId law, Wake::By why, TimerId timer);  ///< false: there is none
-  /// Runs `event` and what follows at once, for every sequence of choices; `then` is called with
-  /// the probability of each.
-  template <class Event, class Then>
-  void each_outcome(const Event& event, const Then& then);
-  std::size_t branch(std::span<const double> weights);
+  void start_slot(std::size_t slot, DistributionId distribution);
+  void clear_slot(std::size_t slot);
+  void on_mode_failure(std::size_t mode);
+  void on_mode_repair(std::size_t mode);
+  void fire_slot(std::size_t slot);
+  void run_reactions();
+  /// Queues a wake for the attendant of `distribution`. Returns false if it has none.
+  bool notify_attendant(DistributionId distribution, Wake::By reason, TimerId timer);
+  /// Runs `event` and its immediate consequences once for each sequence of random choices, and
+  /// calls `on_outcome` with the probability of that sequence.
+  template <class Event, class OnOutcome>
+  void for_each_branch(const Event& event, const OnOutcome& on_outcome);
+  std::size_t take_branch(std::span<const double> weights);
   void explore_state(StateId from);
-  void note_outcome(double rate);
-  void emit(StateId from);
+  void record_transition(double rate);
+  void emit_row(StateId from);
 
   const Model& model_;
-  Modules& modules_;
+  ModulePartition& modules_;
   const ExploreOptions& options_;
   StateVisitor& visitor_;
-  std::vector<NotMarkovian::Reason> reasons_;
+  std::vector<NotMarkovian::Reason> rejection_reasons_;
 
-  // Of the whole model: see there.
-  WholeModel& whole_;
+  // References into the workspace; see `ExplorerWorkspace`.
+  ExplorerWorkspace& workspace_;
   State& state_;
   std::vector<std::uint8_t>& phase_;
-  std::vector<std::uint8_t>& is_ours_;
-  std::vector<std::uint8_t>& signal_is_ours_;
-  const std::vector<std::uint32_t>&slot_column_, &component_column_, &fluid_column_;
-  std::vector<Codes<SlotCode>>& slot_codes_;
-  std::vector<Codes<double>>& operating_codes_;
-  std::vector<Codes<Explored::Flow>>& flow_codes_;
-  std::vector<Memo>& memos_;
-  std::vector<std::uint8_t>& is_unsettled_;
+  std::vector<std::uint8_t>& atom_in_module_;
+  std::vector<std::uint8_t>& signal_in_module_;
+  const std::vector<std::uint32_t>&slot_codebook_index_, &component_codebook_index_,
+      &fluid_codebook_index_;
+  std::vector<Codebook<SlotValue>>& slot_codebooks_;
+  std::vector<Codebook<double>>& speed_codebooks_;
+  std::vector<Codebook<StateSpace::FlowParameters>>& flow_codebooks_;
+  std::vector<EvaluationCache>& memos_;
+  std::vector<std::uint8_t>& is_evaluation_dirty_;
 
-  // What belongs to the module.
-  std::size_t module_ = 0;
+  // The contents of the module, as indices into the model's tables.
+  std::size_t module_id_ = 0;
   const std::vector<std::size_t>& atoms_;
   std::vector<std::uint32_t> components_, modes_, restarts_, cells_, timers_, fluids_, reactions_;
-  std::vector<std::uint32_t> slots_;  ///< of all these
-  std::vector<std::uint8_t> key_;
-  std::optional<KeyTable> table_;
-  /// A set of interchangeable rows: the bytes of each row in a key, in the same order.
-  struct Rows {
-    std::size_t set = 0;  ///< in the options
-    std::vector<std::vector<std::uint32_t>> bytes;
-    std::vector<std::vector<ModeId>> modes;  ///< of each row, in the same order
-    std::size_t first = 0;                   ///< number of the first row, among those of all sets
+  std::vector<std::uint32_t> slots_;  ///< slots of the module's modes, restarts and timers; sorted
+  std::vector<std::uint8_t> state_key_;
+  std::optional<KeyTable> state_table_;
+  /// Where the units of one `InterchangeableSet` are stored in the state key.
+  struct SetLayout {
+    std::size_t index_in_options = 0;
+    /// By unit: the offsets of its bytes in the key, in corresponding order.
+    std::vector<std::vector<std::uint32_t>> key_offsets;
+    std::vector<std::vector<ModeId>> modes;  ///< failure modes of each unit, in corresponding order
+    std::size_t first_unit = 0;  ///< index of the set's first unit among the units of all sets
   };
-  std::vector<Rows> rows_;
-  /// A cell whose values are names of modes: where it is in the key, and the row that it is in.
-  struct Pointer {
-    std::uint32_t byte;
+  std::vector<SetLayout> set_layouts_;
+  /// A cell whose value identifies a failure mode, and so must change when units are permuted.
+  struct ModeReference {
+    std::uint32_t key_offset;
     std::uint32_t cell;
-    std::int32_t set = -1;  ///< and row that it is in, and place in the row; none
-    std::uint32_t row = 0;
-    std::uint32_t place = 0;
+    std::int32_t set = -1;  ///< the set whose unit contains the cell; -1 if none
+    std::uint32_t unit = 0;
+    std::uint32_t position = 0;
   };
-  std::vector<Pointer> pointers_;
-  std::vector<std::uint8_t> is_pointer_;  ///< by byte of the key
-  /// By mode: set, row and place in the row; set -1: none.
-  struct InRow {
+  std::vector<ModeReference> mode_references_;
+  /// 1 for each key byte that belongs to a `ModeReference`.
+  std::vector<std::uint8_t> is_reference_byte_;
+  /// The set, the unit and the position within that unit of a mode. `set` is -1 if it is in none.
+  struct UnitPosition {
     std::int32_t set = -1;
-    std::uint32_t row = 0;
-    std::uint32_t place = 0;
+    std::uint32_t unit = 0;
+    std::uint32_t position = 0;
   };
-  std::vector<InRow> mode_in_row_;
-  /// That one row names another, and how: from which place to which.
-  struct Tie {
+  std::vector<UnitPosition> mode_positions_;
+  /// A cell of unit `from` refers to a mode of unit `to`. `label` hashes their two positions.
+  struct UnitLink {
     std::size_t from;
     std::size_t to;
-    std::uint64_t how;
+    std::uint64_t label;
   };
-  std::vector<Tie> ties_;
-  std::vector<std::uint64_t> signs_, refined_, sorted_signs_;  ///< by row of all sets
-  static constexpr std::uint32_t kNoRow = ~std::uint32_t{0};
-  std::vector<std::uint32_t> row_of_slot_;  ///< number of the row that a slot is in, or kNoRow
-  /// By row of all sets, in the state that is explored: the first of rows that are alike stands for
-  /// so many, the others for none.
-  std::vector<std::uint32_t> stands_for_;
+  std::vector<UnitLink> unit_links_;
+  /// Indexed by `global_unit_index`; see `compute_signatures`.
+  std::vector<std::uint64_t> signatures_, refined_signatures_, sorted_signatures_;
+  static constexpr std::uint32_t kNoUnit = ~std::uint32_t{0};
+  std::vector<std::uint32_t> unit_of_slot_;  ///< by slot: global unit index, or kNoUnit
+  /// By global unit index: how many units in the same state this unit represents. The first such
+  /// unit holds the count, and the others hold 0.
+  std::vector<std::uint32_t> unit_multiplicity_;
 
-  // Signals.
-  mutable std::vector<SignalId> asked_;  ///< those known to be ours
-  std::vector<std::uint32_t> unsettled_;
-  std::vector<std::uint32_t> touched_;
+  mutable std::vector<SignalId> checked_signals_;  ///< the signals flagged in `signal_in_module_`
+  std::vector<std::uint32_t> dirty_evaluations_;
+  std::vector<std::uint32_t> changed_signals_;
 
-  // Of the event that happens.
+  // Scratch data of the event being run.
   struct QueuedWake {
     ReactionId reaction;
     Wake wake;
   };
   std::vector<QueuedWake> wakes_;
   std::size_t next_wake_ = 0;
-  std::size_t reacting_ = 0;  ///< atom
+  std::size_t running_reaction_atom_ = 0;
   bool in_reaction_ = false;
-  std::vector<std::size_t> at_once_;  ///< slots that fire in this instant
-  int at_instant_ = 0;
-  struct Choice {
-    struct Way {
-      std::size_t answer;
+  std::vector<std::size_t> immediate_slots_;  ///< zero-delay slots that fire in this instant
+  int steps_this_instant_ = 0;
+  struct ChoicePoint {
+    struct Alternative {
+      std::size_t weight_index;
       double probability;
     };
-    std::vector<Way> ways = {};  ///< the possible ones
-    std::size_t taken = 0;
+    std::vector<Alternative> alternatives = {};
+    std::size_t current_alternative = 0;
   };
-  std::vector<Choice> script_;
+  std::vector<ChoicePoint> choice_stack_;
   std::size_t next_choice_ = 0;
-  double probability_ = 1.0;
-  struct Earned {
+  double branch_probability_ = 1.0;
+  struct EventReward {
     MeasureId measure;
     FluidId fluid;
     double amount;
   };
-  std::vector<Earned> earned_;
-  std::vector<double>& kept_;
-  std::vector<double>& added_;
-  std::vector<std::vector<std::pair<FluidId, double>>>& poured_;
-  void forget_levels();
-  void mix_in(FluidId id, FluidId by, double share);
+  std::vector<EventReward> event_rewards_;
+  std::vector<double>& level_factor_;
+  std::vector<double>& level_offset_;
+  std::vector<std::vector<std::pair<FluidId, double>>>& level_transfers_;
+  void reset_level_changes();
+  void add_fluid_fraction(FluidId id, FluidId source_fluid, double fraction);
 
-  // Of the state that is explored.
-  struct Target {
+  // The outgoing transitions and rewards of the state being explored.
+  struct Successor {
     StateId to;
     double rate;
-    std::vector<std::pair<double, double>> jumps;  ///< by fluid: rate * kept, rate * added
-    std::map<std::pair<std::size_t, FluidId>, double> pours;  ///< rate * share
+    /// By fluid: the sums of rate * level factor and of rate * level offset.
+    std::vector<std::pair<double, double>> level_changes;
+    /// By (fluid, source fluid): the sum of rate * transferred fraction.
+    std::map<std::pair<std::size_t, FluidId>, double> transfers;
   };
-  std::vector<Target> targets_;
-  std::vector<std::int32_t> target_of_;  ///< by state: in targets_
-  std::map<std::pair<MeasureId, FluidId>, double> earning_;
-  bool earns_from_fluids_ = false;
-  Explored result_;
+  std::vector<Successor> successors_;
+  std::vector<std::int32_t> successor_index_;  ///< by state: index into `successors_`, or -1
+  std::map<std::pair<MeasureId, FluidId>, double> state_reward_rates_;
+  bool has_fluid_rewards_ = false;
+  StateSpace result_;
 };
 
 }  // namespace nines

@@ -9,9 +9,9 @@
 namespace nines {
 namespace {
 
-/// Two numbers as one, well spread (the finaliser of SplitMix64: Steele, Lea and Flood, OOPSLA
+/// Mixes two values into one hash, with the SplitMix64 finaliser (Steele, Lea and Flood, OOPSLA
 /// 2014).
-std::uint64_t sign_of(std::uint64_t a, std::uint64_t b) {
+std::uint64_t mix_hash(std::uint64_t a, std::uint64_t b) {
   std::uint64_t z = a * 0x9e3779b97f4a7c15U + b + 0x632be59bd9b4e019U;
   z = (z ^ (z >> 30U)) * 0xbf58476d1ce4e5b9U;
   z = (z ^ (z >> 27U)) * 0x94d049bb133111ebU;
@@ -20,417 +20,444 @@ std::uint64_t sign_of(std::uint64_t a, std::uint64_t b) {
 
 }  // namespace
 
-// ---- Keys ------------------------------------------------------------------------------------
+// ---- State keys ----
 
-void Explorer::encode() {
-  std::uint8_t* at = key_.data();
-  const auto code_of = [&](std::size_t slot, bool implied, std::size_t most) {
-    SlotCode code;
+void Explorer::encode_state() {
+  std::uint8_t* cursor = state_key_.data();
+  const auto code_of = [&](std::size_t slot, bool is_phase_only, std::size_t max_code) {
+    SlotValue code;
     const Slot& s = state_.slots[slot];
-    if (implied) {
+    if (is_phase_only) {
       code.phase = phase_[slot];
-    } else if (s.pending()) {
-      code = {whole_.law_class[index(s.law)], state_.speeds[slot], phase_[slot]};
+    } else if (s.is_pending()) {
+      code = {workspace_.canonical_distribution[index(s.distribution)], state_.slot_speeds[slot],
+              phase_[slot]};
     }
-    return slot_codes_[slot_column_[slot]].of(code, most);
+    return slot_codebooks_[slot_codebook_index_[slot]].find_or_add(code, max_code);
   };
-  const auto put = [&](std::size_t value) {
-    *at++ = static_cast<std::uint8_t>(value & 255);
-    *at++ = static_cast<std::uint8_t>(value >> 8);
+  const auto write_u16 = [&](std::size_t value) {
+    *cursor++ = static_cast<std::uint8_t>(value & 255);
+    *cursor++ = static_cast<std::uint8_t>(value >> 8);
   };
   for (const std::uint32_t m : modes_) {
-    // The first bit tells a failed one that waits from one that works.
-    put(2 * code_of(m, state_.failed[m] == 0, 32767) + state_.failed[m]);
+    // The low bit distinguishes a failed mode awaiting repair from a working mode.
+    write_u16(2 * code_of(m, state_.mode_failed[m] == 0, 32767) + state_.mode_failed[m]);
   }
   for (const std::uint32_t c : restarts_) {
-    put(code_of(index(model_.components[c].restart_slot), false, 65535));
+    write_u16(code_of(index(model_.components[c].restart_slot), false, 65535));
   }
-  for (const std::uint32_t t : timers_) put(code_of(index(model_.slot(TimerId(t))), false, 65535));
+  for (const std::uint32_t t : timers_)
+    write_u16(code_of(index(model_.slot(TimerId(t))), false, 65535));
   for (const std::uint32_t c : components_) {
-    *at++ = static_cast<std::uint8_t>(
-        operating_codes_[component_column_[c]].of(state_.operating[c], 255));
+    *cursor++ =
+        static_cast<std::uint8_t>(speed_codebooks_[component_codebook_index_[c]].find_or_add(
+            state_.operating_speeds[c], 255));
   }
   for (const std::uint32_t k : cells_) {
-    const int value = state_.cells[k] - model_.cells[k].low;
+    const int value = state_.cells[k] - model_.cells[k].min;
     CHECK(value < 65536, "cell {} has too many values for a chain", model_.cells[k].name);
-    put(static_cast<std::size_t>(value));
+    write_u16(static_cast<std::size_t>(value));
   }
   for (const std::uint32_t f : fluids_) {
-    const Fluid& fluid = state_.fluids[f];
-    const bool linear = fluid.flow == Fluid::Flow::linear;
-    *at++ = static_cast<std::uint8_t>(flow_codes_[fluid_column_[f]].of(
-        linear ? Explored::Flow{fluid.flow, fluid.slope, 0.0, 0.0}
-               : Explored::Flow{fluid.flow, 0.0, fluid.target, fluid.rate},
+    const FluidState& fluid = state_.fluids[f];
+    const bool is_linear = fluid.flow == FluidState::Flow::linear;
+    *cursor++ = static_cast<std::uint8_t>(flow_codebooks_[fluid_codebook_index_[f]].find_or_add(
+        is_linear ? StateSpace::FlowParameters{fluid.flow, fluid.slope_per_s, 0.0, 0.0}
+                  : StateSpace::FlowParameters{fluid.flow, 0.0, fluid.target, fluid.rate_per_s},
         255));
   }
 }
 
-void Explorer::decode(const std::uint8_t* at) {
-  const auto take_slot = [&](std::size_t slot, std::size_t code) {
-    const SlotCode& value = slot_codes_[slot_column_[slot]][code];
-    state_.slots[slot].law = value.law;
-    state_.speeds[slot] = value.speed;
+void Explorer::decode_state(const std::uint8_t* cursor) {
+  const auto decode_slot = [&](std::size_t slot, std::size_t code) {
+    const SlotValue& value = slot_codebooks_[slot_codebook_index_[slot]][code];
+    state_.slots[slot].distribution = value.distribution;
+    state_.slot_speeds[slot] = value.speed;
     phase_[slot] = value.phase;
   };
-  const auto take = [&at] {
-    const std::size_t value = at[0] + 256U * at[1];
-    at += 2;
+  const auto read_u16 = [&cursor] {
+    const std::size_t value = cursor[0] + 256U * cursor[1];
+    cursor += 2;
     return value;
   };
-  const std::uint8_t* modes = at;
-  at += 2 * modes_.size();
+  const std::uint8_t* mode_cursor = cursor;
+  cursor += 2 * modes_.size();
   for (const std::uint32_t c : restarts_) {
     const std::size_t slot = index(model_.components[c].restart_slot);
-    take_slot(slot, take());
-    state_.restarting[c] = state_.slots[slot].pending() ? 1 : 0;
+    decode_slot(slot, read_u16());
+    state_.is_restarting[c] = state_.slots[slot].is_pending() ? 1 : 0;
   }
   for (const std::uint32_t t : timers_) {
-    take_slot(index(model_.slot(TimerId(t))), take());
+    decode_slot(index(model_.slot(TimerId(t))), read_u16());
   }
   std::size_t m = 0;
   for (const std::uint32_t c : components_) {
     const Component& component = model_.components[c];
-    std::uint16_t reasons = state_.restarting[c];
+    std::uint16_t down_count = state_.is_restarting[c];
     for (std::uint32_t k = 0; k < component.mode_count; ++k, ++m) {
       const std::uint32_t mode = modes_[m];
-      const std::size_t code = modes[0] + 256U * modes[1];
-      modes += 2;
-      take_slot(mode, code >> 1U);
+      const std::size_t code = mode_cursor[0] + 256U * mode_cursor[1];
+      mode_cursor += 2;
+      decode_slot(mode, code >> 1U);
       const auto failed = static_cast<std::uint8_t>(code & 1U);
-      if (failed == 0) state_.slots[mode].law = model_.modes[mode].life;
-      if (failed != state_.failed[mode]) {
-        state_.failed[mode] = failed;
-        const SignalId own = model_.modes[mode].signal;
-        if (own != kNone<SignalId>) flip(index(own), failed == 0);
+      if (failed == 0) state_.slots[mode].distribution = model_.modes[mode].lifetime;
+      if (failed != state_.mode_failed[mode]) {
+        state_.mode_failed[mode] = failed;
+        const SignalId mode_signal = model_.modes[mode].signal;
+        if (mode_signal != kNone<SignalId>) propagate_signal(index(mode_signal), failed == 0);
       }
-      if (failed != 0 && model_.modes[mode].effect == Effect::down) ++reasons;
+      if (failed != 0 && model_.modes[mode].effect == FailureEffect::down) ++down_count;
     }
-    state_.operating[c] = operating_codes_[component_column_[c]][*at++];
-    set_down(c, reasons);
-    set_clocks(c);
+    state_.operating_speeds[c] = speed_codebooks_[component_codebook_index_[c]][*cursor++];
+    set_down_count(c, down_count);
+    update_ageing_speeds(c);
   }
   for (const std::uint32_t k : cells_) {
-    set_cell(k, model_.cells[k].low + static_cast<int>(take()));
+    set_cell(k, model_.cells[k].min + static_cast<int>(read_u16()));
   }
   for (const std::uint32_t f : fluids_) {
-    const Explored::Flow& flow = flow_codes_[fluid_column_[f]][*at++];
-    Fluid& fluid = state_.fluids[f];
-    fluid.flow = flow.flow;
-    fluid.slope = flow.slope;
+    const StateSpace::FlowParameters& flow = flow_codebooks_[fluid_codebook_index_[f]][*cursor++];
+    FluidState& fluid = state_.fluids[f];
+    fluid.flow = flow.kind;
+    fluid.slope_per_s = flow.slope;
     fluid.target = flow.target;
-    fluid.rate = flow.rate;
+    fluid.rate_per_s = flow.rate;
   }
   settle_signals(false);
 }
 
-// ---- What is interchangeable -----------------------------------------------------------------
+// ---- Lumping of interchangeable units ----
 
-void WholeModel::find_columns() {
-  const auto own = [](std::size_t count, std::vector<std::uint32_t>& column) {
-    column.resize(count);
-    for (std::uint32_t i = 0; i < count; ++i) column[i] = i;
+void ExplorerWorkspace::share_codebooks() {
+  const auto fill_identity = [](std::size_t count, std::vector<std::uint32_t>& indices) {
+    indices.resize(count);
+    for (std::uint32_t i = 0; i < count; ++i) indices[i] = i;
   };
-  own(model.slot_count(), slot_column);
-  own(model.components.size(), component_column);
-  own(model.fluids.size(), fluid_column);
-  std::map<std::pair<std::string, ReactionId>, LawId> first;
-  for (std::uint32_t i = 0; i < model.laws.size(); ++i) {
-    // What somebody attends to is not what goes by itself.
-    const std::pair kind{model.laws[i]->text(), model.attendant(LawId(i))};
-    law_class.push_back(first.emplace(kind, LawId(i)).first->second);
+  fill_identity(model.slot_count(), slot_codebook_index);
+  fill_identity(model.components.size(), component_codebook_index);
+  fill_identity(model.fluids.size(), fluid_codebook_index);
+  std::map<std::pair<std::string, ReactionId>, DistributionId> first_by_kind;
+  for (std::uint32_t i = 0; i < model.distributions.size(); ++i) {
+    // Equal distributions with different attendants behave differently, so keep them distinct.
+    const std::pair kind{model.distributions[i]->to_string(),
+                         model.dispatcher_of(DistributionId(i))};
+    canonical_distribution.push_back(first_by_kind.emplace(kind, DistributionId(i)).first->second);
   }
-  for (const Interchangeable& set : options.interchangeable) {
-    const Interchangeable::Row& front = set.rows.front();
-    for (const Interchangeable::Row& row : set.rows) {
-      for (std::size_t i = 0; i < row.components.size(); ++i) {
-        const Component& a = model.components[index(front.components[i])];
-        const Component& b = model.components[index(row.components[i])];
+  for (const InterchangeableSet& set : options.interchangeable_sets) {
+    const InterchangeableSet::SymmetricUnit& first_unit = set.units.front();
+    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+      for (std::size_t i = 0; i < unit.components.size(); ++i) {
+        const Component& a = model.components[index(first_unit.components[i])];
+        const Component& b = model.components[index(unit.components[i])];
         CHECK(a.mode_count == b.mode_count, "{} is not like {}", b.name, a.name);
-        component_column[index(row.components[i])] =
-            static_cast<std::uint32_t>(front.components[i]);
+        component_codebook_index[index(unit.components[i])] =
+            static_cast<std::uint32_t>(first_unit.components[i]);
         for (std::uint32_t m = 0; m < a.mode_count; ++m) {
-          slot_column[b.first_mode + m] = a.first_mode + m;
+          slot_codebook_index[b.first_mode + m] = a.first_mode + m;
         }
         if (a.restart_slot != kNone<SlotId>) {
-          slot_column[index(b.restart_slot)] = static_cast<std::uint32_t>(a.restart_slot);
+          slot_codebook_index[index(b.restart_slot)] = static_cast<std::uint32_t>(a.restart_slot);
         }
       }
-      for (std::size_t i = 0; i < row.timers.size(); ++i) {
-        slot_column[index(model.slot(row.timers[i]))] =
-            static_cast<std::uint32_t>(model.slot(front.timers[i]));
+      for (std::size_t i = 0; i < unit.timers.size(); ++i) {
+        slot_codebook_index[index(model.slot(unit.timers[i]))] =
+            static_cast<std::uint32_t>(model.slot(first_unit.timers[i]));
       }
-      for (std::size_t i = 0; i < row.fluids.size(); ++i) {
-        fluid_column[index(row.fluids[i])] = static_cast<std::uint32_t>(front.fluids[i]);
+      for (std::size_t i = 0; i < unit.fluids.size(); ++i) {
+        fluid_codebook_index[index(unit.fluids[i])] =
+            static_cast<std::uint32_t>(first_unit.fluids[i]);
       }
     }
   }
 }
 
-/// Where the rows stand in a key, in the order of `encode`.
-void Explorer::find_rows() {
-  std::uint32_t byte = 0;
-  std::map<std::uint32_t, std::uint32_t> of_mode, of_restart, of_timer, of_component, of_cell,
-      of_fluid;
-  const auto two_bytes = [&](const std::vector<std::uint32_t>& rows,
-                             std::map<std::uint32_t, std::uint32_t>& where) {
-    for (const std::uint32_t row : rows) {
-      where[row] = byte;
-      byte += 2;
+/// Finds the key offsets of each interchangeable unit. Must match the layout of `encode_state`.
+void Explorer::locate_units() {
+  std::uint32_t offset = 0;
+  std::map<std::uint32_t, std::uint32_t> mode_offsets, restart_offsets, timer_offsets,
+      component_offsets, cell_offsets, fluid_offsets;
+  const auto assign_offsets = [&](const std::vector<std::uint32_t>& indices,
+                                  std::map<std::uint32_t, std::uint32_t>& offsets) {
+    for (const std::uint32_t i : indices) {
+      offsets[i] = offset;
+      offset += 2;
     }
   };
-  two_bytes(modes_, of_mode);
-  two_bytes(restarts_, of_restart);
-  two_bytes(timers_, of_timer);
-  for (const std::uint32_t c : components_) of_component[c] = byte++;
+  assign_offsets(modes_, mode_offsets);
+  assign_offsets(restarts_, restart_offsets);
+  assign_offsets(timers_, timer_offsets);
+  for (const std::uint32_t c : components_) component_offsets[c] = offset++;
   for (const std::uint32_t k : cells_) {
-    of_cell[k] = byte;
-    if (!model_.cells[k].stands_for.empty()) pointers_.push_back({byte, k});
-    byte += 2;
+    cell_offsets[k] = offset;
+    if (!model_.cells[k].mode_by_value.empty()) mode_references_.push_back({offset, k});
+    offset += 2;
   }
-  for (const std::uint32_t f : fluids_) of_fluid[f] = byte++;
-  if (!options_.interchangeable.empty()) {
-    mode_in_row_.assign(model_.modes.size(), {});
-    row_of_slot_.assign(model_.slot_count(), kNoRow);
+  for (const std::uint32_t f : fluids_) fluid_offsets[f] = offset++;
+  if (!options_.interchangeable_sets.empty()) {
+    mode_positions_.assign(model_.modes.size(), {});
+    unit_of_slot_.assign(model_.slot_count(), kNoUnit);
   }
-  for (std::size_t number = 0; number < options_.interchangeable.size(); ++number) {
-    const Interchangeable& set = options_.interchangeable[number];
-    if (of_component.count(static_cast<std::uint32_t>(set.rows.front().components.front())) == 0) {
-      continue;  // of another module
+  for (std::size_t set_index = 0; set_index < options_.interchangeable_sets.size(); ++set_index) {
+    const InterchangeableSet& set = options_.interchangeable_sets[set_index];
+    if (component_offsets.count(static_cast<std::uint32_t>(set.units.front().components.front())) ==
+        0) {
+      continue;  // the set belongs to another module
     }
-    Rows rows;
-    rows.set = number;
-    for (const Interchangeable::Row& row : set.rows) {
-      std::vector<std::uint32_t> bytes;
+    SetLayout layout;
+    layout.index_in_options = set_index;
+    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+      std::vector<std::uint32_t> unit_offsets;
       std::vector<ModeId> modes;
-      bool whole = true;
-      const auto add = [&](const std::map<std::uint32_t, std::uint32_t>& where, std::uint32_t what,
+      bool is_in_module = true;
+      const auto add = [&](const std::map<std::uint32_t, std::uint32_t>& offsets, std::uint32_t id,
                            std::uint32_t count) {
-        const auto at = where.find(what);
-        whole = whole && at != where.end();
-        for (std::uint32_t i = 0; whole && i < count; ++i) bytes.push_back(at->second + i);
+        const auto it = offsets.find(id);
+        is_in_module = is_in_module && it != offsets.end();
+        for (std::uint32_t i = 0; is_in_module && i < count; ++i)
+          unit_offsets.push_back(it->second + i);
       };
-      for (const ComponentId id : row.components) {
+      for (const ComponentId id : unit.components) {
         const Component& component = model_.components[index(id)];
         for (std::uint32_t m = 0; m < component.mode_count; ++m) {
-          add(of_mode, component.first_mode + m, 2);
+          add(mode_offsets, component.first_mode + m, 2);
           modes.push_back(ModeId(component.first_mode + m));
         }
-        if (component.restart != kNone<LawId>) add(of_restart, static_cast<std::uint32_t>(id), 2);
-        add(of_component, static_cast<std::uint32_t>(id), 1);
+        if (component.restart_time != kNone<DistributionId>)
+          add(restart_offsets, static_cast<std::uint32_t>(id), 2);
+        add(component_offsets, static_cast<std::uint32_t>(id), 1);
       }
-      for (const TimerId id : row.timers) add(of_timer, static_cast<std::uint32_t>(id), 2);
-      for (const CellId id : row.cells) add(of_cell, static_cast<std::uint32_t>(id), 2);
-      for (const FluidId id : row.fluids) add(of_fluid, static_cast<std::uint32_t>(id), 1);
-      if (!whole) break;  // not all of it is in this module
-      rows.bytes.push_back(std::move(bytes));
-      rows.modes.push_back(std::move(modes));
+      for (const TimerId id : unit.timers) add(timer_offsets, static_cast<std::uint32_t>(id), 2);
+      for (const CellId id : unit.cells) add(cell_offsets, static_cast<std::uint32_t>(id), 2);
+      for (const FluidId id : unit.fluids) add(fluid_offsets, static_cast<std::uint32_t>(id), 1);
+      if (!is_in_module) break;  // part of this unit is in another module
+      layout.key_offsets.push_back(std::move(unit_offsets));
+      layout.modes.push_back(std::move(modes));
     }
-    if (rows.bytes.size() != set.rows.size()) continue;
-    for (std::uint32_t r = 0; r < rows.modes.size(); ++r) {
-      for (std::uint32_t p = 0; p < rows.modes[r].size(); ++p) {
-        mode_in_row_[index(rows.modes[r][p])] = {static_cast<std::int32_t>(rows_.size()), r, p};
-      }
-    }
-    for (Pointer& pointer : pointers_) {
-      for (std::uint32_t r = 0; r < rows.bytes.size(); ++r) {
-        const auto& bytes = rows.bytes[r];
-        const auto at = std::find(bytes.begin(), bytes.end(), pointer.byte);
-        if (at == bytes.end()) continue;
-        pointer.set = static_cast<std::int32_t>(rows_.size());
-        pointer.row = r;
-        pointer.place = static_cast<std::uint32_t>(at - bytes.begin());
+    if (layout.key_offsets.size() != set.units.size()) continue;
+    for (std::uint32_t r = 0; r < layout.modes.size(); ++r) {
+      for (std::uint32_t p = 0; p < layout.modes[r].size(); ++p) {
+        mode_positions_[index(layout.modes[r][p])] = {
+            static_cast<std::int32_t>(set_layouts_.size()), r, p};
       }
     }
-    rows.first = rows_.empty() ? 0 : rows_.back().first + rows_.back().bytes.size();
-    for (std::uint32_t r = 0; r < set.rows.size(); ++r) {
-      const auto row = static_cast<std::uint32_t>(rows.first) + r;
-      for (const ModeId id : rows.modes[r]) row_of_slot_[index(id)] = row;
-      for (const ComponentId id : set.rows[r].components) {
+    for (ModeReference& reference : mode_references_) {
+      for (std::uint32_t r = 0; r < layout.key_offsets.size(); ++r) {
+        const auto& unit_offsets = layout.key_offsets[r];
+        const auto it = std::find(unit_offsets.begin(), unit_offsets.end(), reference.key_offset);
+        if (it == unit_offsets.end()) continue;
+        reference.set = static_cast<std::int32_t>(set_layouts_.size());
+        reference.unit = r;
+        reference.position = static_cast<std::uint32_t>(it - unit_offsets.begin());
+      }
+    }
+    layout.first_unit = set_layouts_.empty() ? 0
+                                             : set_layouts_.back().first_unit +
+                                                   set_layouts_.back().key_offsets.size();
+    for (std::uint32_t r = 0; r < set.units.size(); ++r) {
+      const auto unit = static_cast<std::uint32_t>(layout.first_unit) + r;
+      for (const ModeId id : layout.modes[r]) unit_of_slot_[index(id)] = unit;
+      for (const ComponentId id : set.units[r].components) {
         const SlotId restart = model_.components[index(id)].restart_slot;
-        if (restart != kNone<SlotId>) row_of_slot_[index(restart)] = row;
+        if (restart != kNone<SlotId>) unit_of_slot_[index(restart)] = unit;
       }
-      for (const TimerId id : set.rows[r].timers) row_of_slot_[index(model_.slot(id))] = row;
+      for (const TimerId id : set.units[r].timers) unit_of_slot_[index(model_.slot(id))] = unit;
     }
-    rows_.push_back(std::move(rows));
+    set_layouts_.push_back(std::move(layout));
   }
-  is_pointer_.assign(key_.size(), 0);
-  for (const Pointer& pointer : pointers_) {
-    is_pointer_[pointer.byte] = is_pointer_[pointer.byte + 1] = 1;
+  is_reference_byte_.assign(state_key_.size(), 0);
+  for (const ModeReference& reference : mode_references_) {
+    is_reference_byte_[reference.key_offset] = is_reference_byte_[reference.key_offset + 1] = 1;
   }
 }
 
-/// Moves row i of a set to place order[i] in the key; names of modes move along.
-void Explorer::permute(const std::vector<std::size_t>& order, std::size_t which) {
-  const Rows& rows = rows_[which];
-  const std::vector<std::uint8_t> before = key_;
-  for (std::size_t r = 0; r < order.size(); ++r) {
-    for (std::size_t i = 0; i < rows.bytes[r].size(); ++i) {
-      key_[rows.bytes[order[r]][i]] = before[rows.bytes[r][i]];
+/// Moves unit i of a set to position destination[i] in the key, and updates references to its
+/// modes.
+void Explorer::permute_units(const std::vector<std::size_t>& destination, std::size_t set_index) {
+  const SetLayout& layout = set_layouts_[set_index];
+  const std::vector<std::uint8_t> old_key = state_key_;
+  for (std::size_t r = 0; r < destination.size(); ++r) {
+    for (std::size_t i = 0; i < layout.key_offsets[r].size(); ++i) {
+      state_key_[layout.key_offsets[destination[r]][i]] = old_key[layout.key_offsets[r][i]];
     }
   }
-  for (const Pointer& pointer : pointers_) {
-    const Cell& cell = model_.cells[pointer.cell];
-    const std::size_t value = key_[pointer.byte] + 256U * key_[pointer.byte + 1];
+  for (const ModeReference& reference : mode_references_) {
+    const Cell& cell = model_.cells[reference.cell];
+    const std::size_t value =
+        state_key_[reference.key_offset] + 256U * state_key_[reference.key_offset + 1];
     if (value == 0) continue;
-    const InRow at = mode_in_row_[index(cell.stands_for[value - 1])];
-    if (at.set != static_cast<std::int32_t>(which)) continue;
-    const ModeId moved = rows.modes[order[at.row]][at.place];
-    const auto found = std::find(cell.stands_for.begin(), cell.stands_for.end(), moved);
-    CHECK(found != cell.stands_for.end(), "{} has no name for a mode", cell.name);
-    const auto now = static_cast<std::size_t>(found - cell.stands_for.begin()) + 1;
-    key_[pointer.byte] = static_cast<std::uint8_t>(now & 255);
-    key_[pointer.byte + 1] = static_cast<std::uint8_t>(now >> 8);
+    const UnitPosition referenced = mode_positions_[index(cell.mode_by_value[value - 1])];
+    if (referenced.set != static_cast<std::int32_t>(set_index)) continue;
+    const ModeId new_mode = layout.modes[destination[referenced.unit]][referenced.position];
+    const auto found = std::find(cell.mode_by_value.begin(), cell.mode_by_value.end(), new_mode);
+    CHECK(found != cell.mode_by_value.end(), "{} has no name for a mode", cell.name);
+    const auto new_value = static_cast<std::size_t>(found - cell.mode_by_value.begin()) + 1;
+    state_key_[reference.key_offset] = static_cast<std::uint8_t>(new_value & 255);
+    state_key_[reference.key_offset + 1] = static_cast<std::uint8_t>(new_value >> 8);
   }
 }
 
-/// A number by row that tells what it is and how names tie it to others, whichever place it has:
-/// rows get the same only if they may change places, or by a rare chance. Colours are refined until
-/// no more can be told apart; of those that still look alike one is singled out, and so on.
-void Explorer::sign_rows() {
-  signs_.clear();
-  for (const Rows& rows : rows_) {
-    for (const std::vector<std::uint32_t>& bytes : rows.bytes) {
-      std::uint64_t sign = bytes.size();
-      for (const std::uint32_t byte : bytes) {
-        if (is_pointer_[byte] == 0) sign = sign_of(sign, key_[byte]);
+/// Hashes each unit's state and links into a signature that does not depend on its position.
+/// Barring collisions, equal signatures mean the units can be swapped. Uses colour refinement: when
+/// the classes stop splitting, one linked unit is individualised and refinement resumes.
+void Explorer::compute_signatures() {
+  signatures_.clear();
+  for (const SetLayout& layout : set_layouts_) {
+    for (const std::vector<std::uint32_t>& unit_offsets : layout.key_offsets) {
+      std::uint64_t signature = unit_offsets.size();
+      for (const std::uint32_t offset : unit_offsets) {
+        if (is_reference_byte_[offset] == 0) signature = mix_hash(signature, state_key_[offset]);
       }
-      signs_.push_back(sign);
+      signatures_.push_back(signature);
     }
   }
-  ties_.clear();
-  for (const Pointer& pointer : pointers_) {
-    const std::size_t value = key_[pointer.byte] + 256U * key_[pointer.byte + 1];
+  unit_links_.clear();
+  for (const ModeReference& reference : mode_references_) {
+    const std::size_t value =
+        state_key_[reference.key_offset] + 256U * state_key_[reference.key_offset + 1];
     if (value == 0) continue;
-    const InRow at = mode_in_row_[index(model_.cells[pointer.cell].stands_for[value - 1])];
-    if (pointer.set >= 0 && at.set >= 0) {
-      ties_.push_back({number_of(pointer.set, pointer.row), number_of(at.set, at.row),
-                       sign_of(pointer.place, at.place)});
-    } else if (pointer.set >= 0) {
-      signs_[number_of(pointer.set, pointer.row)] += sign_of(pointer.place, value);
-    } else if (at.set >= 0) {
-      signs_[number_of(at.set, at.row)] += sign_of(sign_of(pointer.byte, at.place), 1);
+    const UnitPosition referenced =
+        mode_positions_[index(model_.cells[reference.cell].mode_by_value[value - 1])];
+    if (reference.set >= 0 && referenced.set >= 0) {
+      unit_links_.push_back({global_unit_index(reference.set, reference.unit),
+                             global_unit_index(referenced.set, referenced.unit),
+                             mix_hash(reference.position, referenced.position)});
+    } else if (reference.set >= 0) {
+      signatures_[global_unit_index(reference.set, reference.unit)] +=
+          mix_hash(reference.position, value);
+    } else if (referenced.set >= 0) {
+      signatures_[global_unit_index(referenced.set, referenced.unit)] +=
+          mix_hash(mix_hash(reference.key_offset, referenced.position), 1);
     }
   }
-  if (ties_.empty()) return;
-  std::size_t known = 0;
+  if (unit_links_.empty()) return;
+  std::size_t previous_classes = 0;
   for (;;) {
-    sorted_signs_ = signs_;
-    std::sort(sorted_signs_.begin(), sorted_signs_.end());
+    sorted_signatures_ = signatures_;
+    std::sort(sorted_signatures_.begin(), sorted_signatures_.end());
     const auto classes = static_cast<std::size_t>(
-        1 + std::inner_product(sorted_signs_.begin() + 1, sorted_signs_.end(),
-                               sorted_signs_.begin(), 0, std::plus<>(), std::not_equal_to<>()));
-    if (classes == signs_.size()) return;
-    if (classes == known && !single_out()) return;
-    known = classes;
-    refined_ = signs_;
-    for (const Tie& tie : ties_) {
-      refined_[tie.from] += sign_of(signs_[tie.to], tie.how);
-      refined_[tie.to] += sign_of(~signs_[tie.from], tie.how);
+        1 + std::inner_product(sorted_signatures_.begin() + 1, sorted_signatures_.end(),
+                               sorted_signatures_.begin(), 0, std::plus<>(),
+                               std::not_equal_to<>()));
+    if (classes == signatures_.size()) return;
+    if (classes == previous_classes && !break_signature_tie()) return;
+    previous_classes = classes;
+    refined_signatures_ = signatures_;
+    for (const UnitLink& link : unit_links_) {
+      refined_signatures_[link.from] += mix_hash(signatures_[link.to], link.label);
+      refined_signatures_[link.to] += mix_hash(~signatures_[link.from], link.label);
     }
-    for (std::size_t i = 0; i < signs_.size(); ++i) signs_[i] = sign_of(refined_[i], 2);
+    for (std::size_t i = 0; i < signatures_.size(); ++i)
+      signatures_[i] = mix_hash(refined_signatures_[i], 2);
   }
 }
 
-/// Of the rows that are tied and look alike, one; none: there are no two.
-bool Explorer::single_out() {
-  std::size_t chosen = signs_.size();
-  for (const Tie& tie : ties_) {
-    for (const std::size_t row : {tie.from, tie.to}) {
-      const std::uint64_t sign = signs_[row];
-      if (chosen < signs_.size() && sign >= signs_[chosen]) continue;
-      const auto first = std::lower_bound(sorted_signs_.begin(), sorted_signs_.end(), sign);
-      if (first + 1 != sorted_signs_.end() && first[1] == sign) chosen = row;
+/// Changes the signature of one linked unit that shares it with another; returns false if none.
+bool Explorer::break_signature_tie() {
+  std::size_t chosen = signatures_.size();
+  for (const UnitLink& link : unit_links_) {
+    for (const std::size_t unit : {link.from, link.to}) {
+      const std::uint64_t signature = signatures_[unit];
+      if (chosen < signatures_.size() && signature >= signatures_[chosen]) continue;
+      const auto first =
+          std::lower_bound(sorted_signatures_.begin(), sorted_signatures_.end(), signature);
+      if (first + 1 != sorted_signatures_.end() && first[1] == signature) chosen = unit;
     }
   }
-  if (chosen == signs_.size()) return false;
-  signs_[chosen] = sign_of(signs_[chosen], 3);
+  if (chosen == signatures_.size()) return false;
+  signatures_[chosen] = mix_hash(signatures_[chosen], 3);
   return true;
 }
 
-/// Which rows are alike in a state: what may happen to one may happen to each, with equal results
-/// once the rows are in order. So a pool of a thousand servers has two events, not a thousand.
-void Explorer::find_alike(const std::vector<std::uint8_t>& key) {
-  key_ = key;
-  sign_rows();
-  stands_for_.assign(signs_.size(), 1);
+/// Fills `unit_multiplicity_` for the state `key`. Units in equal states have the same lumped
+/// transitions, so a pool of a thousand servers has two events to follow, not a thousand.
+void Explorer::count_equivalent_units(const std::vector<std::uint8_t>& key) {
+  state_key_ = key;
+  compute_signatures();
+  unit_multiplicity_.assign(signatures_.size(), 1);
   std::vector<std::size_t> order;
-  for (const Rows& rows : rows_) {
-    // Levels are kept by fluid, and the fluids of a row are not exchanged with it.
-    if (!options_.interchangeable[rows.set].rows.front().fluids.empty()) continue;
-    const auto same = [&](std::size_t a, std::size_t b) {
-      return std::equal(rows.bytes[a].begin(), rows.bytes[a].end(), rows.bytes[b].begin(),
+  for (const SetLayout& layout : set_layouts_) {
+    // Skip sets with fluids: levels are tracked per fluid and do not move with their units.
+    if (!options_.interchangeable_sets[layout.index_in_options].units.front().fluids.empty())
+      continue;
+    const auto have_equal_state = [&](std::size_t a, std::size_t b) {
+      return std::equal(layout.key_offsets[a].begin(), layout.key_offsets[a].end(),
+                        layout.key_offsets[b].begin(),
                         [&](std::uint32_t x, std::uint32_t y) { return key[x] == key[y]; });
     };
-    order.resize(rows.bytes.size());
+    order.resize(layout.key_offsets.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    const std::uint64_t* const signs = signs_.data() + rows.first;
+    const std::uint64_t* const signatures = signatures_.data() + layout.first_unit;
     std::stable_sort(order.begin(), order.end(),
-                     [&](std::size_t a, std::size_t b) { return signs[a] < signs[b]; });
-    std::size_t front = order.front();
+                     [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
+    std::size_t representative = order.front();
     for (std::size_t i = 1; i < order.size(); ++i) {
-      const std::size_t row = order[i];
-      if (signs[row] != signs[front] || !same(row, front)) {
-        front = row;
+      const std::size_t unit = order[i];
+      if (signatures[unit] != signatures[representative] ||
+          !have_equal_state(unit, representative)) {
+        representative = unit;
         continue;
       }
-      ++stands_for_[rows.first + front];
-      stands_for_[rows.first + row] = 0;
+      ++unit_multiplicity_[layout.first_unit + representative];
+      unit_multiplicity_[layout.first_unit + unit] = 0;
     }
   }
 }
 
-/// The rows of each set in the order of their signs. Two states that could be one may still differ,
-/// which costs states and nothing else.
-void Explorer::canonise() {
-  if (rows_.empty()) return;
-  sign_rows();
-  for (std::size_t which = 0; which < rows_.size(); ++which) {
-    const std::uint64_t* const first = signs_.data() + rows_[which].first;
-    const std::size_t n = rows_[which].bytes.size();
-    if (std::is_sorted(first, first + n)) continue;
+/// Sorts the units of each set by signature, so that symmetric states get the same key. A missed
+/// symmetry only costs extra states.
+void Explorer::canonicalise_key() {
+  if (set_layouts_.empty()) return;
+  compute_signatures();
+  for (std::size_t set_index = 0; set_index < set_layouts_.size(); ++set_index) {
+    const std::uint64_t* const signatures = signatures_.data() + set_layouts_[set_index].first_unit;
+    const std::size_t n = set_layouts_[set_index].key_offsets.size();
+    if (std::is_sorted(signatures, signatures + n)) continue;
     std::vector<std::size_t> sorted(n);
     std::iota(sorted.begin(), sorted.end(), std::size_t{0});
     std::stable_sort(sorted.begin(), sorted.end(),
-                     [&](std::size_t a, std::size_t b) { return first[a] < first[b]; });
-    std::vector<std::size_t> order(n);
-    for (std::size_t i = 0; i < n; ++i) order[sorted[i]] = i;
-    permute(order, which);
+                     [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
+    std::vector<std::size_t> destination(n);
+    for (std::size_t i = 0; i < n; ++i) destination[sorted[i]] = i;
+    permute_units(destination, set_index);
   }
 }
 
-/// Explores the state once more with the rows of a set turned round, and compares.
-void Explorer::test_exchange(StateId from, std::size_t which) {
-  std::vector<std::pair<StateId, double>> before;
-  for (const Target& target : targets_) before.emplace_back(target.to, target.rate);
-  for (const Target& target : targets_) target_of_[target.to] = -1;
-  const std::vector<Target> kept_targets = targets_;
-  const auto kept_earning = earning_;
-  targets_.clear();
-  earning_.clear();
-  key_.assign(table_->key(from), table_->key(from) + key_.size());
-  std::vector<std::size_t> order(rows_[which].bytes.size());
-  const std::size_t by = 1 + from % (order.size() - 1);  // never back to itself
-  for (std::size_t i = 0; i < order.size(); ++i) order[i] = (i + by) % order.size();
-  permute(order, which);
-  const std::vector<std::uint8_t> turned = key_;
-  follow_all(turned, Alike::apart);
-  std::vector<std::pair<StateId, double>> after;
-  for (const Target& target : targets_) {
-    after.emplace_back(target.to, target.rate);
-    target_of_[target.to] = -1;
+/// Explores `from` again with one set's units rotated; throws `NotInterchangeable` if rates differ.
+void Explorer::verify_symmetry(StateId from, std::size_t set_index) {
+  std::vector<std::pair<StateId, double>> expected;
+  for (const Successor& successor : successors_)
+    expected.emplace_back(successor.to, successor.rate);
+  for (const Successor& successor : successors_) successor_index_[successor.to] = -1;
+  const std::vector<Successor> saved_successors = successors_;
+  const auto saved_reward_rates = state_reward_rates_;
+  successors_.clear();
+  state_reward_rates_.clear();
+  state_key_.assign(state_table_->key(from), state_table_->key(from) + state_key_.size());
+  std::vector<std::size_t> destination(set_layouts_[set_index].key_offsets.size());
+  // 1..size-1, so never the identity
+  const std::size_t shift = 1 + from % (destination.size() - 1);
+  for (std::size_t i = 0; i < destination.size(); ++i)
+    destination[i] = (i + shift) % destination.size();
+  permute_units(destination, set_index);
+  const std::vector<std::uint8_t> rotated_key = state_key_;
+  follow_events(rotated_key, UnitHandling::separate);
+  std::vector<std::pair<StateId, double>> actual;
+  for (const Successor& successor : successors_) {
+    actual.emplace_back(successor.to, successor.rate);
+    successor_index_[successor.to] = -1;
   }
-  std::sort(before.begin(), before.end());
-  std::sort(after.begin(), after.end());
-  bool same = before.size() == after.size();
-  for (std::size_t i = 0; same && i < before.size(); ++i) {
-    same = before[i].first == after[i].first &&
-           std::abs(before[i].second - after[i].second) <= 1e-9 * before[i].second;
+  std::sort(expected.begin(), expected.end());
+  std::sort(actual.begin(), actual.end());
+  bool matches = expected.size() == actual.size();
+  for (std::size_t i = 0; matches && i < expected.size(); ++i) {
+    matches = expected[i].first == actual[i].first &&
+              std::abs(expected[i].second - actual[i].second) <= 1e-9 * expected[i].second;
   }
-  if (!same) throw NotInterchangeable(rows_[which].set);
-  targets_ = kept_targets;
-  earning_ = kept_earning;
-  for (std::size_t i = 0; i < targets_.size(); ++i) {
-    target_of_[targets_[i].to] = static_cast<std::int32_t>(i);
+  if (!matches) throw NotInterchangeable(set_layouts_[set_index].index_in_options);
+  successors_ = saved_successors;
+  state_reward_rates_ = saved_reward_rates;
+  for (std::size_t i = 0; i < successors_.size(); ++i) {
+    successor_index_[successors_[i].to] = static_cast<std::int32_t>(i);
   }
 }
 

@@ -6,34 +6,38 @@
 
 namespace nines {
 
-Modules::Modules(const Model& model)
+ModulePartition::ModulePartition(const Model& model)
     : model_(model),
-      components_(model.components.size()),
-      cells_(model.cells.size()),
-      timers_(model.timers.size()),
-      fluids_(model.fluids.size()),
-      parent_(components_ + cells_ + timers_ + fluids_ + model.reactions.size()) {
+      component_count_(model.components.size()),
+      cell_count_(model.cells.size()),
+      timer_count_(model.timers.size()),
+      fluid_count_(model.fluids.size()),
+      parent_(component_count_ + cell_count_ + timer_count_ + fluid_count_ +
+              model.reactions.size()) {
   std::iota(parent_.begin(), parent_.end(), std::size_t{0});
   for (std::size_t t = 0; t < model.timers.size(); ++t) {
-    join(atom(TimerId(static_cast<std::uint32_t>(t))), atom(model.timers[t].owner));
+    merge(atom_of(TimerId(static_cast<std::uint32_t>(t))), atom_of(model.timers[t].owner));
   }
-  const auto each = [&](const Lists<ReactionId>& watchers, auto join_with) {
-    for (std::size_t i = 0; i + 1 < watchers.begin.size(); ++i) {
+  const auto merge_watchers = [&](const JaggedArray<ReactionId>& watchers, auto merge_with) {
+    for (std::size_t i = 0; i + 1 < watchers.offsets.size(); ++i) {
       for (const ReactionId reaction : watchers[i]) {
-        join_with(atom(reaction), static_cast<std::uint32_t>(i));
+        merge_with(atom_of(reaction), static_cast<std::uint32_t>(i));
       }
     }
   };
-  each(model.signal_watchers, [&](std::size_t a, std::uint32_t i) { join(a, SignalId(i)); });
-  each(model.mode_watchers,
-       [&](std::size_t a, std::uint32_t i) { join(a, atom(model.modes[i].component)); });
-  each(model.cell_watchers, [&](std::size_t a, std::uint32_t i) { join(a, atom(CellId(i))); });
-  each(model.number_watchers, [&](std::size_t a, std::uint32_t i) {
-    for (const SignalId input : model.evaluations[i].inputs) join(a, input);
+  merge_watchers(model.signal_watchers,
+                 [&](std::size_t a, std::uint32_t i) { merge(a, SignalId(i)); });
+  merge_watchers(model.mode_watchers, [&](std::size_t a, std::uint32_t i) {
+    merge(a, atom_of(model.modes[i].component));
+  });
+  merge_watchers(model.cell_watchers,
+                 [&](std::size_t a, std::uint32_t i) { merge(a, atom_of(CellId(i))); });
+  merge_watchers(model.number_watchers, [&](std::size_t a, std::uint32_t i) {
+    for (const SignalId input : model.evaluations[i].inputs) merge(a, input);
   });
 }
 
-std::size_t Modules::of(std::size_t atom) const {
+std::size_t ModulePartition::module_of(std::size_t atom) const {
   while (parent_[atom] != atom) {
     parent_[atom] = parent_[parent_[atom]];
     atom = parent_[atom];
@@ -41,71 +45,74 @@ std::size_t Modules::of(std::size_t atom) const {
   return atom;
 }
 
-void Modules::join(std::size_t a, std::size_t b) {
-  a = of(a);
-  b = of(b);
+void ModulePartition::merge(std::size_t a, std::size_t b) {
+  a = module_of(a);
+  b = module_of(b);
   if (a != b) parent_[std::max(a, b)] = std::min(a, b);
 }
 
-void Modules::visit(SignalId id, const std::function<void(std::size_t)>& atom_found) const {
-  seen_.resize(model_.signals.size(), 0);
-  ++walk_;
-  std::vector<SignalId> open{id};
-  while (!open.empty()) {
-    const SignalId at = open.back();
-    open.pop_back();
-    if (std::exchange(seen_[index(at)], walk_) == walk_) continue;
-    const Signal& signal = model_.signals[index(at)];
+void ModulePartition::for_each_leaf_atom(SignalId id,
+                                         const std::function<void(std::size_t)>& callback) const {
+  last_walk_.resize(model_.signals.size(), 0);
+  ++current_walk_;
+  std::vector<SignalId> stack{id};
+  while (!stack.empty()) {
+    const SignalId current = stack.back();
+    stack.pop_back();
+    if (std::exchange(last_walk_[index(current)], current_walk_) == current_walk_) continue;
+    const Signal& signal = model_.signals[index(current)];
     switch (signal.kind) {
       case Signal::Kind::component:
-        atom_found(atom(ComponentId(signal.row)));
+        callback(atom_of(ComponentId(signal.source_index)));
         break;
       case Signal::Kind::mode:
-        atom_found(atom(model_.modes[signal.row].component));
+        callback(atom_of(model_.modes[signal.source_index].component));
         break;
       case Signal::Kind::flag:
-        atom_found(atom(CellId(signal.row)));
+        callback(atom_of(CellId(signal.source_index)));
         break;
       case Signal::Kind::gate:
-        for (const Gate::Input& input : model_.gates[signal.row].inputs) {
-          open.push_back(input.signal);
+        for (const Gate::Input& input : model_.gates[signal.source_index].inputs) {
+          stack.push_back(input.signal);
         }
         break;
       case Signal::Kind::evaluation: {
-        const std::vector<SignalId>& inputs = model_.evaluations[signal.row].inputs;
-        open.insert(open.end(), inputs.begin(), inputs.end());
+        const std::vector<SignalId>& inputs = model_.evaluations[signal.source_index].inputs;
+        stack.insert(stack.end(), inputs.begin(), inputs.end());
         break;
       }
     }
   }
 }
 
-void Modules::join(std::size_t atom, SignalId signal) {
-  visit(signal, [&](std::size_t other) { join(atom, other); });
+void ModulePartition::merge(std::size_t atom, SignalId signal) {
+  for_each_leaf_atom(signal, [&](std::size_t other) { merge(atom, other); });
 }
 
-bool Modules::apart(std::size_t atom, SignalId signal) const {
-  bool apart = false;
-  visit(signal, [&](std::size_t other) { apart = apart || of(atom) != of(other); });
-  return apart;
+bool ModulePartition::depends_on_other_module(std::size_t atom, SignalId signal) const {
+  bool is_separate = false;
+  for_each_leaf_atom(signal, [&](std::size_t other) {
+    is_separate = is_separate || module_of(atom) != module_of(other);
+  });
+  return is_separate;
 }
 
-std::vector<std::vector<std::size_t>> Modules::list() const {
+std::vector<std::vector<std::size_t>> ModulePartition::active_modules() const {
   std::vector<std::vector<std::size_t>> by_root(parent_.size());
-  for (std::size_t i = 0; i < parent_.size(); ++i) by_root[of(i)].push_back(i);
+  for (std::size_t i = 0; i < parent_.size(); ++i) by_root[module_of(i)].push_back(i);
   std::vector<std::vector<std::size_t>> result;
   for (std::vector<std::size_t>& atoms : by_root) {
-    const bool lives = std::any_of(atoms.begin(), atoms.end(), [&](std::size_t a) {
-      return (a < components_ && model_.components[a].mode_count > 0) ||
-             a >= components_ + cells_ + timers_ + fluids_;
+    const bool is_active = std::any_of(atoms.begin(), atoms.end(), [&](std::size_t a) {
+      return (a < component_count_ && model_.components[a].mode_count > 0) ||
+             a >= component_count_ + cell_count_ + timer_count_ + fluid_count_;
     });
-    if (lives) result.push_back(std::move(atoms));
+    if (is_active) result.push_back(std::move(atoms));
   }
   return result;
 }
 
-void Modules::join_all() {
-  for (std::size_t i = 1; i < parent_.size(); ++i) join(0, i);
+void ModulePartition::merge_all() {
+  for (std::size_t i = 1; i < parent_.size(); ++i) merge(0, i);
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Laws made of exponential phases, so that a model with any laws becomes a Markov chain.
+// Phase-type distributions, which let a CTMC represent times that are not exponential.
 #pragma once
 
 #include <optional>
@@ -8,31 +8,30 @@
 
 namespace nines {
 
-/// Begins in a phase drawn by `start`; a phase ends at its rate and goes on to the next one with
-/// probability `onward`, else the time is over.
+/// A sequence of exponential phases, entered at a phase drawn by `start_probability`. When a phase
+/// ends, the next one follows with `continue_probability`; otherwise the time is over.
 struct PhaseType {
   struct Phase {
-    double start = 0.0;
+    double start_probability = 0.0;
     double rate_per_s = 0.0;
-    double onward = 0.0;
+    double continue_probability = 0.0;
   };
   std::vector<Phase> phases;
 
   double mean() const;
-  double complement(double t_s) const;  ///< P(X > t), by uniformisation
+  double survival(double t_s) const;  ///< returns P(X > t_s), by uniformisation
 };
 
-/// The phases of a law that is made of such, exactly: a mixture of Erlang laws with at most
-/// `most` phases in all. Nothing for others.
-std::optional<PhaseType> phases_of(const Law& law, int most = 64);
+/// Returns the exact phases of `distribution` if it is a mixture of Erlang distributions with at
+/// most `max_phases` phases in total, and nullopt otherwise.
+std::optional<PhaseType> exact_phase_type(const Distribution& distribution, int max_phases = 64);
 
-/// A law of the same mean with at most `phases` phases: that law itself, if it is made of so few;
-/// else a mixture of Erlang laws, the likeliest that expectation and maximisation find (Thümmler,
-/// Buchholz, Telek, "A novel approach for phase-type fitting with the EM algorithm", IEEE
-/// Transactions on Dependable and Secure Computing 3(3), 2006), over branches of one order and over
-/// pairs of orders. More phases come nearer, in distribution as in the moments.
-///
-/// Remembers what it has fitted: models have few laws and many that follow them.
-PhaseType fit_phases(const Law& law, int phases);
+/// Returns a phase-type distribution with the same mean and at most `max_phases` phases. It is
+/// exact if possible, else a hyper-Erlang fit by expectation-maximisation (Thümmler, Buchholz,
+/// Telek, "A novel approach for phase-type fitting with the EM algorithm", IEEE Transactions on
+/// Dependable and Secure Computing 3(3), 2006). Candidates have branches of equal order, or two of
+/// different orders. More phases fit the CDF and the moments better. Fits are cached, because many
+/// components share a few distributions.
+PhaseType fit_phase_type(const Distribution& distribution, int max_phases);
 
 }  // namespace nines

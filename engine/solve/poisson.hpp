@@ -7,19 +7,18 @@
 
 namespace nines {
 
-/// What uniformisation leaves out.
-inline constexpr double kTruncation = 1e-17;
+/// The probability mass that uniformisation may ignore.
+inline constexpr double kTruncationError = 1e-17;
 
-/// Probabilities of first, first + 1, … jumps and what follows each: from the mode outwards, so
-/// that none underflows that matters (Fox and Glynn, "Computing Poisson probabilities", CACM 31,
-/// 1988).
-struct Poisson {
-  std::size_t first = 0;
-  Vector weight;  ///< P(N = first + i)
-  Vector beyond;  ///< P(N > first + i)
+/// Truncated Poisson probabilities, computed outwards from the mode so that no significant term
+/// underflows (Fox and Glynn, "Computing Poisson probabilities", CACM 31, 1988).
+struct PoissonWeights {
+  std::size_t first_count = 0;
+  Vector weight;  ///< P(N = first_count + i)
+  Vector tail;    ///< P(N > first_count + i)
 
-  explicit Poisson(double mean);
-  std::size_t end() const { return first + weight.size(); }
+  explicit PoissonWeights(double mean);
+  std::size_t end_count() const { return first_count + weight.size(); }
 };
 
 }  // namespace nines

@@ -17,127 +17,132 @@
 namespace nines {
 namespace {
 
-double fastest(const Vector& exits) {
+double largest_rate(const Vector& exit_rates) {
   double rate = 0.0;
-  for (const double exit : exits) rate = std::max(rate, exit);
+  for (const double exit_rate : exit_rates) rate = std::max(rate, exit_rate);
   return rate;
 }
 
-Vector begin_of(const MarkovChain& chain) {
+Vector initial_distribution(const MarkovChain& chain) {
   Vector p(chain.size(), 0.0);
   for (const auto& [state, probability] : chain.initial) p[state] += probability;
   return p;
 }
 
-/// How all states but the sinks change from one jump to the next: each by a factor in [least,
-/// most]. As all terms are positive, later jumps keep within these (Collatz; Seneta, "Non-negative
-/// Matrices and Markov Chains", 1981, section 1.4).
-struct Factor {
-  double least = std::numeric_limits<double>::infinity();
-  double most = 0.0;
+/// Bounds on the factor by which the probability of each non-absorbing state changes per jump. All
+/// terms are positive, so later jumps stay within them (Collatz; Seneta, "Non-negative Matrices and
+/// Markov Chains", 1981, section 1.4).
+struct GrowthBounds {
+  double min = std::numeric_limits<double>::infinity();
+  double max = 0.0;
 };
 
-/// Nothing if it would take more than `most_jumps`.
-std::optional<Transient> uniformise(const MarkovChain& chain, double t_s, double rate,
-                                    double most_jumps, const TransientOptions& options) {
-  constexpr double kSettled = 1e-10;  // relative error that going on by a factor may make
-  constexpr std::size_t kLook = 32;   // jumps between two looks
-  constexpr double kMostMean = 1e11;  // jumps: the weights of more take over 100 MB
-  if (rate * t_s > std::max(kMostMean, most_jumps)) return std::nullopt;
-  Rates in = chain.out.transposed();  // as probabilities of a jump
-  for (double& each : in.rate) each /= rate;
-  const Vector exits = chain.exits();
-  Vector stays = exits;
-  for (double& each : stays) each = 1.0 - each / rate;
-  const Poisson poisson(rate * t_s);
+/// Returns nullopt if the solution would take more than `max_jumps` jumps.
+std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chain, double t_s,
+                                                         double rate, double max_jumps,
+                                                         const TransientOptions& options) {
+  constexpr double kExtrapolationError = 1e-10;  // relative error allowed for extrapolation
+  constexpr std::size_t kCheckInterval = 32;     // jumps between convergence checks
+  constexpr double kMaxMeanJumps = 1e11;  // Poisson weights for a larger mean take over 100 MB
+  if (rate * t_s > std::max(kMaxMeanJumps, max_jumps)) return std::nullopt;
+  RateMatrix incoming = chain.outgoing.transposed();  // scaled below to probabilities per jump
+  for (double& entry : incoming.rate) entry /= rate;
+  const Vector exit_rates = chain.exit_rates();
+  Vector stay_probability = exit_rates;
+  for (double& entry : stay_probability) entry = 1.0 - entry / rate;
+  const PoissonWeights poisson(rate * t_s);
   const std::size_t n = chain.size();
-  const bool sinks = std::any_of(exits.begin(), exits.end(), [](double exit) { return exit == 0; });
-  Transient result;
+  const bool has_absorbing = std::any_of(exit_rates.begin(), exit_rates.end(),
+                                         [](double exit_rate) { return exit_rate == 0; });
+  TransientSolution result;
   result.method = "uniformisation";
-  result.error = kTruncation;
+  result.error = kTruncationError;
   result.probability.assign(n, 0.0);
-  result.time_s.assign(n, 0.0);
-  Vector p = begin_of(chain);
+  result.occupation_time_s.assign(n, 0.0);
+  Vector p = initial_distribution(chain);
   Vector next(n);
-  const std::size_t last = poisson.first + poisson.weight.size();
+  const std::size_t last = poisson.first_count + poisson.weight.size();
   const auto weight = [&](std::size_t k) {
-    return k >= poisson.first ? poisson.weight[k - poisson.first] : 0.0;
+    return k >= poisson.first_count ? poisson.weight[k - poisson.first_count] : 0.0;
   };
-  // The k-th jump has come with P(N >= k), and the time between two is 1 / rate.
-  const auto beyond_s = [&](std::size_t k) {
-    return (k >= poisson.first ? poisson.beyond[k - poisson.first] : 1.0) / rate;
+  // Expected time between jumps k and k + 1 that falls before `t_s`: P(N > k) / rate.
+  const auto time_weight_s = [&](std::size_t k) {
+    return (k >= poisson.first_count ? poisson.tail[k - poisson.first_count] : 1.0) / rate;
   };
   for (std::size_t k = 0; k < last; ++k) {
     const double w = weight(k);
-    const double s = beyond_s(k);
+    const double s = time_weight_s(k);
     for (std::size_t i = 0; i < n; ++i) {
       result.probability[i] += w * p[i];
-      result.time_s[i] += s * p[i];
+      result.occupation_time_s[i] += s * p[i];
     }
-    Factor factor;
+    GrowthBounds growth;
     for (std::size_t j = 0; j < n; ++j) {
-      const Rates::Row row = in[j];
-      double sum = p[j] * stays[j];
-      for (std::size_t e = 0; e < row.size(); ++e) sum += p[row.other[e]] * row.rate[e];
+      const RateMatrix::Row row = incoming[j];
+      double sum = p[j] * stay_probability[j];
+      for (std::size_t e = 0; e < row.size(); ++e) sum += p[row.column[e]] * row.rate[e];
       next[j] = sum;
     }
-    const bool looks = k % kLook == kLook - 1;
-    for (std::size_t j = 0; looks && j < n; ++j) {
-      if (exits[j] == 0 || next[j] == 0) continue;
-      factor.least = std::min(factor.least, next[j] / p[j]);
-      factor.most = std::max(factor.most, next[j] / p[j]);
+    const bool is_check_step = k % kCheckInterval == kCheckInterval - 1;
+    for (std::size_t j = 0; is_check_step && j < n; ++j) {
+      if (exit_rates[j] == 0 || next[j] == 0) continue;
+      growth.min = std::min(growth.min, next[j] / p[j]);
+      growth.max = std::max(growth.max, next[j] / p[j]);
     }
     p.swap(next);
-    const auto left = static_cast<double>(last - k);
-    if (looks && factor.most == 0) factor.least = 0.0;  // all is in the sinks
-    if (looks && (factor.most - factor.least) * left <= kSettled) {
-      // From here on every state but the sinks goes on by one factor, and so does what they gain.
-      const double by = sinks ? 0.5 * (factor.least + factor.most) : 1.0;
-      double now = 1.0;   // by to the power of jumps since
-      double gone = 0.0;  // sum of those before
-      double stay = 0.0, stay_s = 0.0, gain = 0.0, gain_s = 0.0, all = 0.0, all_s = 0.0;
+    const auto jumps_left = static_cast<double>(last - k);
+    if (is_check_step && growth.max == 0) growth.min = 0.0;  // all probability has been absorbed
+    if (is_check_step && (growth.max - growth.min) * jumps_left <= kExtrapolationError) {
+      // Extrapolate: non-absorbing states, and their flow into absorbing ones, change by a constant
+      // factor per jump.
+      const double growth_factor = has_absorbing ? 0.5 * (growth.min + growth.max) : 1.0;
+      double power = 1.0;      // growth_factor ^ (m - k - 1)
+      double power_sum = 0.0;  // sum of the earlier powers
+      double decay_weight = 0.0, decay_weight_s = 0.0, inflow_weight = 0.0, inflow_weight_s = 0.0,
+             total_weight = 0.0, total_weight_s = 0.0;
       for (std::size_t m = k + 1; m < last; ++m) {
         const double wm = weight(m);
-        const double sm = beyond_s(m);
-        stay += wm * now;
-        stay_s += sm * now;
-        gain += wm * gone;
-        gain_s += sm * gone;
-        all += wm;
-        all_s += sm;
-        gone += now;
-        now *= by;
+        const double sm = time_weight_s(m);
+        decay_weight += wm * power;
+        decay_weight_s += sm * power;
+        inflow_weight += wm * power_sum;
+        inflow_weight_s += sm * power_sum;
+        total_weight += wm;
+        total_weight_s += sm;
+        power_sum += power;
+        power *= growth_factor;
       }
       for (std::size_t j = 0; j < n; ++j) {
-        if (exits[j] > 0) {
-          result.probability[j] += stay * p[j];
-          result.time_s[j] += stay_s * p[j];
+        if (exit_rates[j] > 0) {
+          result.probability[j] += decay_weight * p[j];
+          result.occupation_time_s[j] += decay_weight_s * p[j];
           continue;
         }
-        double inflow = 0.0;  // of a jump
-        const Rates::Row row = in[j];
-        for (std::size_t e = 0; e < row.size(); ++e) inflow += p[row.other[e]] * row.rate[e];
-        result.probability[j] += all * p[j] + gain * inflow;
-        result.time_s[j] += all_s * p[j] + gain_s * inflow;
+        double inflow = 0.0;  // probability absorbed in the next jump
+        const RateMatrix::Row row = incoming[j];
+        for (std::size_t e = 0; e < row.size(); ++e) inflow += p[row.column[e]] * row.rate[e];
+        result.probability[j] += total_weight * p[j] + inflow_weight * inflow;
+        result.occupation_time_s[j] += total_weight_s * p[j] + inflow_weight_s * inflow;
       }
-      result.error = kSettled;
+      result.error = kExtrapolationError;
       return result;
     }
-    if (static_cast<double>(k) > most_jumps) return std::nullopt;
+    if (static_cast<double>(k) > max_jumps) return std::nullopt;
     if (k % 256 == 0) {
-      stop_if(options.interrupted);
-      if (options.progress) {
-        options.progress(static_cast<double>(k) / std::min(most_jumps, static_cast<double>(last)));
+      throw_if_interrupted(options.interrupted);
+      if (options.on_progress) {
+        options.on_progress(static_cast<double>(k) /
+                            std::min(max_jumps, static_cast<double>(last)));
       }
     }
   }
   return result;
 }
 
-Transient doubling(const MarkovChain& chain, double t_s, double rate,
-                   const TransientOptions& options) {
+TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double rate,
+                                    const TransientOptions& options) {
   const auto n = static_cast<Eigen::Index>(chain.size());
-  const Vector exits = chain.exits();
+  const Vector exit_rates = chain.exit_rates();
   int k = 0;
   double h = t_s;
   while (rate * h > 0.5) {
@@ -145,88 +150,89 @@ Transient doubling(const MarkovChain& chain, double t_s, double rate,
     ++k;
   }
   using Matrix = Eigen::MatrixXd;
-  Matrix jump = Matrix::Zero(n, n);  // of the uniformised chain
+  Matrix jump_matrix = Matrix::Zero(n, n);  // transition matrix of the uniformised chain
   for (Eigen::Index i = 0; i < n; ++i) {
     const auto state = static_cast<std::size_t>(i);
-    jump(i, i) = 1.0 - exits[state] / rate;
-    const Rates::Row row = chain.out[state];
+    jump_matrix(i, i) = 1.0 - exit_rates[state] / rate;
+    const RateMatrix::Row row = chain.outgoing[state];
     for (std::size_t e = 0; e < row.size(); ++e) {
-      jump(i, static_cast<Eigen::Index>(row.other[e])) += row.rate[e] / rate;
+      jump_matrix(i, static_cast<Eigen::Index>(row.column[e])) += row.rate[e] / rate;
     }
   }
-  const Poisson poisson(rate * h);
+  const PoissonWeights poisson(rate * h);
   Matrix power = Matrix::Identity(n, n);
   Matrix p = Matrix::Zero(n, n);
   Matrix s = Matrix::Zero(n, n);
-  for (std::size_t m = 0; m < poisson.first + poisson.weight.size(); ++m) {
-    const bool counts = m >= poisson.first;
-    p += (counts ? poisson.weight[m - poisson.first] : 0.0) * power;
-    s += (counts ? poisson.beyond[m - poisson.first] : 1.0) / rate * power;
-    power *= jump;
+  for (std::size_t m = 0; m < poisson.first_count + poisson.weight.size(); ++m) {
+    const bool has_weight = m >= poisson.first_count;
+    p += (has_weight ? poisson.weight[m - poisson.first_count] : 0.0) * power;
+    s += (has_weight ? poisson.tail[m - poisson.first_count] : 1.0) / rate * power;
+    power *= jump_matrix;
   }
-  const auto even_out = [](Matrix& m, double sum) {
+  const auto normalise_rows = [](Matrix& m, double sum) {
     for (Eigen::Index i = 0; i < m.rows(); ++i) m.row(i) *= sum / m.row(i).sum();
   };
-  even_out(p, 1.0);
-  even_out(s, h);
+  normalise_rows(p, 1.0);
+  normalise_rows(s, h);
   for (int i = 0; i < k; ++i) {
-    stop_if(options.interrupted);
-    if (options.progress) options.progress(static_cast<double>(i) / k);
+    throw_if_interrupted(options.interrupted);
+    if (options.on_progress) options.on_progress(static_cast<double>(i) / k);
     s += p * s;
     p *= p;
     h *= 2.0;
-    even_out(p, 1.0);
-    even_out(s, h);
+    normalise_rows(p, 1.0);
+    normalise_rows(s, h);
   }
-  Transient result;
+  TransientSolution result;
   result.method = "doubling";
-  result.error = kTruncation;
+  result.error = kTruncationError;
   result.probability.assign(chain.size(), 0.0);
-  result.time_s.assign(chain.size(), 0.0);
+  result.occupation_time_s.assign(chain.size(), 0.0);
   for (const auto& [state, probability] : chain.initial) {
     for (Eigen::Index j = 0; j < n; ++j) {
       const auto to = static_cast<std::size_t>(j);
       result.probability[to] += probability * p(static_cast<Eigen::Index>(state), j);
-      result.time_s[to] += probability * s(static_cast<Eigen::Index>(state), j);
+      result.occupation_time_s[to] += probability * s(static_cast<Eigen::Index>(state), j);
     }
   }
   return result;
 }
 
-Transient contour(const MarkovChain& chain, double t_s, const TransientOptions& options) {
+TransientSolution solve_by_contour(const MarkovChain& chain, double t_s,
+                                   const TransientOptions& options) {
   using Complex = std::complex<double>;
   using Matrix = Eigen::SparseMatrix<Complex>;
   const auto n = static_cast<Eigen::Index>(chain.size());
-  const Vector exits = chain.exits();
+  const Vector exit_rates = chain.exit_rates();
   std::vector<Eigen::Triplet<Complex>> entries;
   for (Eigen::Index i = 0; i < n; ++i) {
     const auto state = static_cast<std::size_t>(i);
-    entries.emplace_back(i, i, Complex(exits[state], 0.0));
-    const Rates::Row row = chain.out[state];
+    entries.emplace_back(i, i, Complex(exit_rates[state], 0.0));
+    const RateMatrix::Row row = chain.outgoing[state];
     for (std::size_t e = 0; e < row.size(); ++e) {
-      entries.emplace_back(static_cast<Eigen::Index>(row.other[e]), i, Complex(-row.rate[e], 0.0));
+      entries.emplace_back(static_cast<Eigen::Index>(row.column[e]), i, Complex(-row.rate[e], 0.0));
     }
   }
-  Matrix minus_q(n, n);  // transposed
+  Matrix minus_q(n, n);  // the negated generator, transposed
   minus_q.setFromTriplets(entries.begin(), entries.end());
   Eigen::VectorXcd start = Eigen::VectorXcd::Zero(n);
   for (const auto& [state, probability] : chain.initial) {
     start(static_cast<Eigen::Index>(state)) += probability;
   }
-  // Weideman and Trefethen 2007, eq. (3.3) with the optimal parameters of section 3 for a spectrum
-  // on the negative real axis; the sector that they leave holds the complex eigenvalues of chains.
+  // Weideman and Trefethen 2007, eq. (3.3), with the optimal parameters of section 3 for a spectrum
+  // on the negative real axis. The contour leaves a sector for the generator's complex eigenvalues.
   constexpr int kNodes = 14;
   constexpr double kAlpha = 1.172104229;
   const double spacing = 1.081792140 / kNodes;
   const double mu = 4.492075287 * kNodes / t_s;
-  Transient result;
+  TransientSolution result;
   result.method = "contour";
   result.probability.assign(chain.size(), 0.0);
-  result.time_s.assign(chain.size(), 0.0);
+  result.occupation_time_s.assign(chain.size(), 0.0);
   Eigen::SparseLU<Matrix> lu;
   for (int node = 0; node < kNodes; ++node) {
-    stop_if(options.interrupted);
-    if (options.progress) options.progress(static_cast<double>(node) / kNodes);
+    throw_if_interrupted(options.interrupted);
+    if (options.on_progress) options.on_progress(static_cast<double>(node) / kNodes);
     const double u = (node + 0.5) * spacing;
     const Complex angle(-kAlpha, u);
     const Complex z = mu * (1.0 + std::sin(angle));
@@ -236,14 +242,15 @@ Transient contour(const MarkovChain& chain, double t_s, const TransientOptions& 
     shifted.makeCompressed();
     if (node == 0) lu.analyzePattern(shifted);
     lu.factorize(shifted);
-    if (lu.info() != Eigen::Success) throw OutOfReach("a system could not be factorised");
+    if (lu.info() != Eigen::Success)
+      throw TransientTooExpensive("a system could not be factorised");
     const Eigen::VectorXcd x = lu.solve(start);
     const Complex weight = std::exp(z * t_s) * dz * spacing / Complex(0.0, 2.0 * std::numbers::pi);
     for (Eigen::Index i = 0; i < n; ++i) {
       const auto state = static_cast<std::size_t>(i);
-      // Nodes come in conjugate pairs.
+      // The factor 2 accounts for the conjugate node.
       result.probability[state] += 2.0 * (weight * x(i)).real();
-      result.time_s[state] += 2.0 * (weight * x(i) / z).real();
+      result.occupation_time_s[state] += 2.0 * (weight * x(i) / z).real();
     }
   }
   double sum = 0.0;
@@ -255,26 +262,28 @@ Transient contour(const MarkovChain& chain, double t_s, const TransientOptions& 
 
 }  // namespace
 
-Transient transient(const MarkovChain& chain, double t_s, const TransientOptions& options) {
-  const double rate = fastest(chain.exits());
+TransientSolution solve_transient(const MarkovChain& chain, double t_s,
+                                  const TransientOptions& options) {
+  const double rate = largest_rate(chain.exit_rates());
   if (t_s == 0.0 || rate == 0.0) {
-    Transient result;
+    TransientSolution result;
     result.method = "uniformisation";
-    result.probability = begin_of(chain);
-    result.time_s = result.probability;
-    for (double& time_s : result.time_s) time_s *= t_s;
+    result.probability = initial_distribution(chain);
+    result.occupation_time_s = result.probability;
+    for (double& time_s : result.occupation_time_s) time_s *= t_s;
     return result;
   }
   const double jumps = rate * t_s;
-  const auto rates = static_cast<double>(chain.out.other.size() + chain.size());
-  const bool few = chain.size() <= options.most_doubling;
-  if (few && jumps * rates > 1e7) return doubling(chain, t_s, rate, options);
-  if (const auto result = uniformise(chain, t_s, rate, options.most_work / rates, options)) {
+  const auto entries = static_cast<double>(chain.outgoing.column.size() + chain.size());
+  const bool is_small = chain.size() <= options.max_doubling_states;
+  if (is_small && jumps * entries > 1e7) return solve_by_doubling(chain, t_s, rate, options);
+  if (const auto result = solve_by_uniformisation(
+          chain, t_s, rate, options.max_uniformisation_work / entries, options)) {
     return *result;
   }
-  if (chain.size() <= options.most_contour) return contour(chain, t_s, options);
-  throw OutOfReach(fmt::format("{} states that change up to {:.2g} times within that time",
-                               chain.size(), jumps));
+  if (chain.size() <= options.max_contour_states) return solve_by_contour(chain, t_s, options);
+  throw TransientTooExpensive(fmt::format(
+      "{} states that change up to {:.2g} times within that time", chain.size(), jumps));
 }
 
 }  // namespace nines

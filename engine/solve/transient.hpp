@@ -1,4 +1,4 @@
-// A Markov chain at a time, and over a time.
+// Transient analysis of a CTMC: its distribution at a time, and the time spent in each state.
 #pragma once
 
 #include <atomic>
@@ -10,40 +10,40 @@
 
 namespace nines {
 
-struct Transient {
-  Vector probability;  ///< by state, at the time
-  Vector time_s;       ///< by state, expected, up to the time
-  std::string method;  ///< "uniformisation", "doubling", "contour"
-  double error = 0.0;  ///< of the probabilities: a bound or, of the contour, an estimate
+struct TransientSolution {
+  Vector probability;        ///< by state, at time `t_s`
+  Vector occupation_time_s;  ///< by state: expected time spent there up to `t_s`
+  std::string method;        ///< "uniformisation", "doubling" or "contour"
+  double error = 0.0;        ///< error bound of `probability`; only an estimate for "contour"
 };
 
 struct TransientOptions {
-  std::size_t most_doubling = 400;   ///< states up to which matrices are multiplied
-  std::size_t most_contour = 3'000;  ///< states up to which systems are factorised
-  double most_work = 4e9;            ///< of uniformisation: jumps times rates
-  std::function<void(double share)> progress = {};
+  std::size_t max_doubling_states = 400;   ///< size limit for dense matrix squaring
+  std::size_t max_contour_states = 3'000;  ///< size limit for Laplace inversion
+  double max_uniformisation_work = 4e9;    ///< limit on jumps * matrix entries
+  std::function<void(double fraction_done)> on_progress = {};
   const std::atomic<bool>* interrupted = nullptr;
 };
 
-/// No method reaches that far with so many states.
-class OutOfReach : public std::runtime_error {
+/// Thrown when no transient method can handle this many states over this long a time.
+class TransientTooExpensive : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// The distribution after `t_s` and the expected time spent in each state until then.
-///
+/// Returns the distribution at `t_s` and the expected time in each state until then. Methods:
 /// - Uniformisation (Jensen 1953; Stewart, "Introduction to the Numerical Solution of Markov
-///   Chains", 1994, section 8.2): sums of positive terms, cut off where less than the stated error
-///   is left. As soon as all states change by one factor from jump to jump it goes on by that
-///   factor; positivity bounds the error. For a chain that settles soon, however long the time.
-/// - For few states over a long time, uniformisation over t / 2^k and k times P(2h) = P(h)²,
-///   S(2h) = S(h) + P(h) S(h), rows of P brought back to 1: positive terms again, so that small
-///   probabilities keep their digits.
-/// - Else the inverse Laplace transform along a hyperbola (Weideman and Trefethen, "Parabolic and
-///   hyperbolic contours for computing the Bromwich integral", Mathematics of Computation 76, 2007,
-///   section 3), sparse complex systems by Eigen: absolute errors of about 1e-11 whatever the
-///   rates.
-Transient transient(const MarkovChain& chain, double t_s, const TransientOptions& options = {});
+///   Chains", 1994, section 8.2) sums positive terms up to the truncation error. Once all states
+///   change by a common factor per jump, it extrapolates geometrically, with an error bounded by
+///   positivity. A chain that converges quickly is therefore cheap for any `t_s`.
+/// - Doubling, for a small chain and a long time, uniformises over h = t_s / 2^k, then applies
+///   P(2h) = P(h)² and S(2h) = S(h) + P(h) S(h) k times, renormalising the rows; S is the integral
+///   of P. All terms are positive, so small probabilities stay accurate.
+/// - The fallback inverts the Laplace transform along a hyperbola (Weideman and Trefethen,
+///   "Parabolic and hyperbolic contours for computing the Bromwich integral", Mathematics of
+///   Computation 76, 2007, section 3), with sparse complex LU. Its absolute error is about 1e-11
+///   for any rates.
+TransientSolution solve_transient(const MarkovChain& chain, double t_s,
+                                  const TransientOptions& options = {});
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Observers watch a run and turn it into measures. They cannot change it.
+// Observers: callbacks that collect statistics from a run. They cannot change its course.
 #pragma once
 
 #include <span>
@@ -8,72 +8,73 @@
 
 namespace nines {
 
-/// What an observer may ask of whoever runs the model. Neither changes what happens.
-struct Control {
-  /// While above 0, `instant` is called after every instant at which anything happened. An
-  /// observer that is interested adds 1, and takes it off again.
-  int attention = 0;
-  /// Set when nothing more of this run is wanted: it ends after this instant.
-  bool stop = false;
+/// Requests from observers to the simulator. They do not affect which events happen.
+struct RunControl {
+  /// While this is positive, `Observer::on_instant` is called after every instant that had an
+  /// event. An observer increments it to subscribe, and decrements it to unsubscribe.
+  int instant_subscribers = 0;
+  /// Set to end the run after the current instant.
+  bool stop_requested = false;
 };
 
-/// A failure mode that failed, and the slot at the root of that: its own if it failed by itself.
-struct Fault {
+/// A mode that failed. `root_cause` is the mode's own slot unless another event made it fail.
+struct ModeFailure {
   ModeId mode{};
-  SlotId origin{};
+  SlotId root_cause{};
 };
 
-/// The faults of one instant.
-class FaultsAtOnce {
+/// Collects the failures of the latest instant.
+class SimultaneousFailures {
  public:
-  void clear() { all_.clear(); }
-  void note(double t_s, const Fault& fault) {
-    if (t_s != t_s_) all_.clear();
-    t_s_ = t_s;
-    all_.push_back(fault);
+  void clear() { failures_.clear(); }
+  void add(double time_s, const ModeFailure& failure) {
+    if (time_s != time_s_) failures_.clear();
+    time_s_ = time_s;
+    failures_.push_back(failure);
   }
-  std::span<const Fault> at(double t_s) const {
-    return t_s == t_s_ ? std::span<const Fault>(all_) : std::span<const Fault>();
+  std::span<const ModeFailure> at(double time_s) const {
+    return time_s == time_s_ ? std::span<const ModeFailure>(failures_)
+                             : std::span<const ModeFailure>();
   }
 
  private:
-  double t_s_ = 0.0;
-  std::vector<Fault> all_;
+  double time_s_ = 0.0;
+  std::vector<ModeFailure> failures_;
 };
 
-/// What an observer is shown. The state is that after all that happened at this instant.
-struct Moment {
-  double t_s = 0.0;
-  const Reading& reading;
-  Control& control;
-  SlotId origin = kNone<SlotId>;  ///< slot at the root of what happened last
-  /// All modes that failed at this instant. Empty where only one can have: a mode that draws its
-  /// time to failure from a continuous law, and that no reaction follows.
-  std::span<const Fault> faults = {};
+/// The view of the run that observers get, normally after all events of the current instant.
+struct Snapshot {
+  double time_s = 0.0;
+  const StateView& state;
+  RunControl& control;
+  SlotId root_cause = kNone<SlotId>;  ///< the slot behind the latest event
+  /// All modes that failed at this instant. May be empty if only one can have failed: a mode with a
+  /// continuous lifetime distribution that no reaction watches.
+  std::span<const ModeFailure> failures = {};
 };
 
-/// Told only of what lasted: a signal that fell and rose within one instant has not changed.
+/// Receives the net changes of each instant: a signal that falls and rises again is not reported.
 class Observer {
  public:
   virtual ~Observer() = default;
-  /// A run begins or goes on from a loaded state; reactions have not woken yet.
-  virtual void run_begins(const Moment&) {}
-  /// An observed signal has changed. `origin` is the slot of the fault or repair at the root of
-  /// the chain of events that last flipped it.
-  virtual void signal_changed(const Moment&, SignalId, bool, SlotId) {}
-  /// The numbers of an evaluation have changed.
-  virtual void evaluated(const Moment&, EvaluationId, std::span<const double>) {}
-  /// Told at once, while reactions of the instant may still follow.
-  virtual void earned(const Moment&, MeasureId, double) {}
-  virtual void instant(const Moment&) {}
-  virtual void run_ends(const Moment&) {}
+  /// Called when a run begins or a state is loaded, before any reaction wakes.
+  virtual void on_run_begin(const Snapshot&) {}
+  /// Called when an observed signal has changed, with its new value and the slot of the failure or
+  /// repair that caused its last flip.
+  virtual void on_signal_change(const Snapshot&, SignalId, bool, SlotId) {}
+  /// Called when the numeric outputs of an evaluation have changed.
+  virtual void on_numbers_change(const Snapshot&, EvaluationId, std::span<const double>) {}
+  /// Called from `Context::add_reward` immediately, so more reactions may follow in this instant.
+  virtual void on_reward(const Snapshot&, MeasureId, double) {}
+  virtual void on_instant(const Snapshot&) {}
+  virtual void on_run_end(const Snapshot&) {}
 };
 
-/// Told of every event, after the reactions to it: for traces and comparisons.
+/// Receives every event after its reactions have run. Used for traces and to compare simulators.
 class EventObserver {
  public:
   virtual ~EventObserver() = default;
-  virtual void fired(double t_s, SlotId slot, const Reading& after) = 0;
+  virtual void on_event(double time_s, SlotId slot, const StateView& state) = 0;
 };
 
 }  // namespace nines

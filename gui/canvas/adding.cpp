@@ -1,4 +1,4 @@
-// Parts, ready-made groups and racks come onto the canvas; parts move to other racks and groups.
+// Adds components, templates and racks to the canvas, and moves components between areas.
 #include <algorithm>
 #include <cmath>
 
@@ -6,193 +6,210 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
-#include "gui/editing/building.hpp"
-#include "gui/style/words.hpp"
+#include "gui/editing/compound_edits.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-Position on_grid(QPointF at) {
-  return {std::round(at.x() / CanvasView::kStep) * CanvasView::kStep,
-          std::round(at.y() / CanvasView::kStep) * CanvasView::kStep};
+Position snap_to_grid(QPointF scene_pos) {
+  return {std::round(scene_pos.x() / CanvasView::kGridStep) * CanvasView::kGridStep,
+          std::round(scene_pos.y() / CanvasView::kGridStep) * CanvasView::kGridStep};
 }
 
-/// Requests meet balancers first and databases last.
-int tier_of(const Topology& topology, const TopologyGroup& group) {
+/// Returns a group's order on the request path: 0 for load balancers, 2 for data stores, else 1.
+int request_tier(const Topology& topology, const TopologyGroup& group) {
   if (group.policy != nullptr && group.policy->stores_data) return 2;
-  const std::vector<std::size_t> members = group.components();
-  const Kind* const kind = members.empty() ? nullptr : topology.components[members.front()].kind;
-  return kind != nullptr && kind->record.name == "load_balancer" ? 0 : 1;
+  const std::vector<std::size_t> members = group.component_members();
+  const ComponentKind* const kind =
+      members.empty() ? nullptr : topology.components[members.front()].kind;
+  return kind != nullptr && kind->schema.name == "load_balancer" ? 0 : 1;
 }
 
-std::string own_name_of(const AreaItem* area) {
-  return area == nullptr ? "" : utf8(plain_name(utf8(area->name())));
+std::string bare_area_name(const AreaItem* area) {
+  return area == nullptr ? "" : to_utf8(display_name(to_utf8(area->name())));
 }
 
 }  // namespace
 
-const AreaItem* CanvasView::area_at(QPointF at, AreaItem::Kind kind) const {
-  const AreaItem* found = nullptr;
+const AreaItem* CanvasView::area_at(QPointF scene_pos, AreaItem::Kind kind) const {
+  const AreaItem* innermost = nullptr;
   for (const auto& [name, area] : scene_.areas()) {
-    if (area->kind() == kind && area->box().contains(at) &&
-        (found == nullptr || found->box().contains(area->box())))
-      found = area;
+    if (area->kind() == kind && area->box().contains(scene_pos) &&
+        (innermost == nullptr || innermost->box().contains(area->box())))
+      innermost = area;
   }
-  return found;
+  return innermost;
 }
 
-QString CanvasView::add(const QString& kind, std::optional<QPointF> at) {
+QString CanvasView::add_from_palette(const QString& kind, std::optional<QPointF> scene_pos) {
   if (read_only_) return {};
-  if (!document_.can_be_drawn()) {
-    Q_EMIT say(tr("The text is no YAML: mend it first."));
+  if (!document_.is_valid_yaml()) {
+    Q_EMIT status_message(tr("The text is no YAML: mend it first."));
     return {};
   }
-  if (kind == kRack) return add_rack(at);
-  if (!at && !scene_.is_table()) at = free_place();
-  return kind.startsWith(kPart) ? add_ready_made(kind.mid(5), at) : add_single(kind, at);
+  if (kind == kRackKind) return add_rack(scene_pos);
+  if (!scene_pos && !scene_.is_table_layout()) scene_pos = find_free_position();
+  return kind.startsWith(kTemplatePrefix) ? add_template(kind.mid(5), scene_pos)
+                                          : add_single_component(kind, scene_pos);
 }
 
-QPointF CanvasView::free_place() {
-  QPointF at = mapToScene(viewport()->rect().center());
-  const auto is_taken = [&](const auto& one) {
-    return QLineF(one.second->pos(), at).length() < kCardWidth;
+QPointF CanvasView::find_free_position() {
+  QPointF scene_pos = mapToScene(viewport()->rect().center());
+  const auto overlaps = [&](const auto& entry) {
+    return QLineF(entry.second->pos(), scene_pos).length() < kMinCardWidth;
   };
-  while (std::ranges::any_of(scene_.components(), is_taken)) at.rx() += kCardWidth + 20;
-  return at;
+  while (std::ranges::any_of(scene_.components(), overlaps)) scene_pos.rx() += kMinCardWidth + 20;
+  return scene_pos;
 }
 
-/// On a group of its kind the part is one more member; on a rack it is in that rack.
-QString CanvasView::add_single(const QString& kind, std::optional<QPointF> at) {
-  const AreaItem* const group = at ? area_at(*at, AreaItem::Kind::group) : nullptr;
-  const ComponentItem* const like =
+/// Adds one component. Dropping it on a group of its kind clones a member; on a rack, joins it.
+QString CanvasView::add_single_component(const QString& kind, std::optional<QPointF> scene_pos) {
+  const AreaItem* const group = scene_pos ? area_at(*scene_pos, AreaItem::Kind::group) : nullptr;
+  const ComponentItem* const last_member =
       group == nullptr || group->members.empty() ? nullptr : group->members.back();
-  const std::string rack = at ? own_name_of(area_at(*at, AreaItem::Kind::domain)) : "";
-  const Node& root = document_.loaded().root;
-  const std::string stem = kind == "load_balancer" ? "lb" : kind == "client" ? "users" : utf8(kind);
-  std::string name = kind == "client" && !written_at(root, stem) ? stem : free_name(root, stem);
-  const std::string model = like != nullptr && like->kind() == kind ? utf8(like->name()) : "";
-  const QString what =
-      model.empty() ? tr("Add %1").arg(text(name)) : tr("One more like %1").arg(text(model));
-  const bool done = add_parts(what, [&](DocumentEdit& edit) {
-    if (!model.empty()) name = add_twin(edit, model);
-    const bool added = model.empty() ? add_component(edit, name, "{kind: " + utf8(kind) + "}",
-                                                     on_grid(at.value_or(QPointF())))
-                                     : !name.empty();
+  const std::string rack =
+      scene_pos ? bare_area_name(area_at(*scene_pos, AreaItem::Kind::domain)) : "";
+  const YamlValue& root = document_.loaded().root;
+  const std::string stem = kind == "load_balancer" ? "lb"
+                           : kind == "client"      ? "users"
+                                                   : to_utf8(kind);
+  std::string name = kind == "client" && !locate_entry(root, stem) ? stem : unused_name(root, stem);
+  const std::string original =
+      last_member != nullptr && last_member->kind() == kind ? to_utf8(last_member->name()) : "";
+  const QString description = original.empty() ? tr("Add %1").arg(to_qstring(name))
+                                               : tr("One more like %1").arg(to_qstring(original));
+  const bool succeeded = add_components(description, [&](DocumentEdit& edit) {
+    if (!original.empty()) name = clone_element(edit, original);
+    const bool added = original.empty() ? add_component(edit, name, "{kind: " + to_utf8(kind) + "}",
+                                                        snap_to_grid(scene_pos.value_or(QPointF())))
+                                        : !name.empty();
     return added && (rack.empty() || kind == "client" || move_to_domain(edit, name, rack));
   });
-  if (!done) return {};
-  scene_.select({text(name)});
-  return text(name);
+  if (!succeeded) return {};
+  scene_.select({to_qstring(name)});
+  return to_qstring(name);
 }
 
-/// It joins the path of the requests, below the groups that are above the place or of an earlier
-/// tier.
-QString CanvasView::add_ready_made(const QString& part, std::optional<QPointF> at) {
-  QFile file(":/canvas/parts/" + part + ".yaml");
+/// Pastes a ready-made group and inserts it into the request path, before the first group of a
+/// later tier. Within a tier, the drop position decides the order.
+QString CanvasView::add_template(const QString& template_name, std::optional<QPointF> scene_pos) {
+  QFile file(":/canvas/parts/" + template_name + ".yaml");
   if (!file.open(QIODevice::ReadOnly)) return {};
-  const std::string parts = file.readAll().toStdString();
-  const Topology& before = document_.shown();
-  const bool aims = at && scene_.is_table() && scene_.drawn().contains(*at);
+  const std::string template_yaml = file.readAll().toStdString();
+  const Topology& old_topology = document_.displayed_topology();
+  const bool uses_drop_position =
+      scene_pos && scene_.is_table_layout() && scene_.content_rect().contains(*scene_pos);
   std::vector<std::string> names;
-  QString why_not;
-  const auto add_and_join = [&](DocumentEdit& edit) {
-    names = nines::paste(edit, parts, on_grid(at.value_or(QPointF())));
-    const Topology after = topology_of(edit);
-    if (names.empty() || after.groups.empty()) return false;
-    std::string next;
-    for (const Hop& hop : hops_of(before)) {
-      const TopologyGroup& other = before.groups[hop.to];
-      const auto area = scene_.areas().find(text(other.whole_name()));
-      const int own_tier = tier_of(after, after.groups.back());
-      const bool is_later =
-          aims && tier_of(before, other) == own_tier && area != scene_.areas().end()
-              ? area->second->box().center().y() > at->y()
-              : tier_of(before, other) > own_tier;
-      if (is_later && next.empty()) next = other.whole_name();
+  QString error;
+  const auto paste_and_route = [&](DocumentEdit& edit) {
+    names = nines::paste_yaml(edit, template_yaml, snap_to_grid(scene_pos.value_or(QPointF())));
+    const Topology new_topology = parse_topology(edit);
+    if (names.empty() || new_topology.groups.empty()) return false;
+    std::string next_group;
+    for (const RequestHop& hop : list_request_hops(old_topology)) {
+      const TopologyGroup& other = old_topology.groups[hop.to_group];
+      const auto area = scene_.areas().find(to_qstring(other.declared_name()));
+      const int new_tier = request_tier(new_topology, new_topology.groups.back());
+      const bool comes_later = uses_drop_position &&
+                                       request_tier(old_topology, other) == new_tier &&
+                                       area != scene_.areas().end()
+                                   ? area->second->box().center().y() > scene_pos->y()
+                                   : request_tier(old_topology, other) > new_tier;
+      if (comes_later && next_group.empty()) next_group = other.declared_name();
     }
-    if (!put_on_path(edit, after.groups.back().whole_name(), next)) return false;
-    const Loaded loaded = load_topology({}, edit.text(), document_.loaded().files, Hashed::no);
+    if (!add_to_request_path(edit, new_topology.groups.back().declared_name(), next_group))
+      return false;
+    const LoadResult loaded =
+        load_topology({}, edit.text(), document_.loaded().files, ComputeHash::no);
     if (document_.topology() && !loaded.topology)
-      why_not = told(loaded.diagnostics.front().message);
-    return why_not.isEmpty();
+      error = translate_message(loaded.errors.front().message);
+    return error.isEmpty();
   };
-  if (!add_parts(tr("Add %1").arg(part), add_and_join)) {
-    if (!why_not.isEmpty()) Q_EMIT say(tr("That does not fit this design: %1.").arg(why_not));
+  if (!add_components(tr("Add %1").arg(template_name), paste_and_route)) {
+    if (!error.isEmpty())
+      Q_EMIT status_message(tr("That does not fit this design: %1.").arg(error));
     return {};
   }
   QStringList selected;
-  for (const std::string& name : names) selected << text(name);
+  for (const std::string& name : names) selected << to_qstring(name);
   scene_.select(selected);
   return selected.front();
 }
 
-/// Dropped on a part, the rack takes that part; else its share of all.
-QString CanvasView::add_rack(std::optional<QPointF> at) {
-  const ComponentItem* const under = at ? component_at(mapFromScene(*at)) : nullptr;
-  const std::vector<std::string> parts = under != nullptr && under->kind() != "client"
-                                             ? std::vector{utf8(under->name())}
-                                             : parts_for_new_rack(document_.shown());
-  const std::string name = free_name(document_.loaded().root, "rack");
-  if (!document_.change(tr("Add %1").arg(text(name)),
-                        [&](DocumentEdit& edit) { return nines::add_rack(edit, name, parts); }))
+/// Adds a rack that holds the component it was dropped on, or else `choose_rack_members`.
+QString CanvasView::add_rack(std::optional<QPointF> scene_pos) {
+  const ComponentItem* const drop_target =
+      scene_pos ? component_at(mapFromScene(*scene_pos)) : nullptr;
+  const std::vector<std::string> members =
+      drop_target != nullptr && drop_target->kind() != "client"
+          ? std::vector{to_utf8(drop_target->name())}
+          : choose_rack_members(document_.displayed_topology());
+  const std::string name = unused_name(document_.loaded().root, "rack");
+  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](DocumentEdit& edit) {
+        return nines::add_rack(edit, name, members);
+      }))
     return {};
-  scene_.select({"domain:" + text(name)});
-  return "domain:" + text(name);
+  scene_.select({"domain:" + to_qstring(name)});
+  return "domain:" + to_qstring(name);
 }
 
-void CanvasView::put_in_domain() {
+void CanvasView::put_selection_in_rack() {
   if (read_only_) return;
   std::vector<std::string> members;
   for (const ComponentItem* item : scene_.selected_components()) {
-    if (item->kind() != "client") members.push_back(utf8(item->name()));
+    if (item->kind() != "client") members.push_back(to_utf8(item->name()));
   }
   if (members.empty()) {
-    Q_EMIT say(tr("Select what is to be in the domain first."));
+    Q_EMIT status_message(tr("Select what is to be in the domain first."));
     return;
   }
-  const std::string name = free_name(document_.loaded().root, "rack");
-  document_.change(tr("Put into domain %1").arg(text(name)),
-                   [&](DocumentEdit& edit) { return nines::add_rack(edit, name, members); });
-  scene_.select({"domain:" + text(name)});
+  const std::string name = unused_name(document_.loaded().root, "rack");
+  document_.apply_edit(tr("Put into domain %1").arg(to_qstring(name)),
+                       [&](DocumentEdit& edit) { return nines::add_rack(edit, name, members); });
+  scene_.select({"domain:" + to_qstring(name)});
 }
 
-void CanvasView::add_twin_of_selected() {
+void CanvasView::clone_selected() {
   const std::vector<ComponentItem*> items = scene_.selected_components();
-  const QString model =
+  const QString original =
       items.empty() ? scene_.selected_names().filter("domain:").value(0) : items.back()->name();
-  if (read_only_ || model.isEmpty() || (!items.empty() && items.back()->kind() == "client")) return;
-  std::string twin;
-  const auto add_it = [&](DocumentEdit& edit) {
-    return !(twin = add_twin(edit, utf8(model))).empty();
+  if (read_only_ || original.isEmpty() || (!items.empty() && items.back()->kind() == "client"))
+    return;
+  std::string clone_name;
+  const auto add_to_document = [&](DocumentEdit& edit) {
+    return !(clone_name = clone_element(edit, to_utf8(original))).empty();
   };
-  if (add_parts(tr("One more like %1").arg(plain_name(utf8(model))), add_it))
-    scene_.select({text(twin)});
+  if (add_components(tr("One more like %1").arg(display_name(to_utf8(original))), add_to_document))
+    scene_.select({to_qstring(clone_name)});
 }
 
-void CanvasView::settle_in_table(const ComponentItem& dragged, QPointF from) {
+void CanvasView::drop_in_table(const ComponentItem& dragged, QPointF from) {
   const QPointF to = dragged.pos();
   if (to == from) return;
-  const auto changes = [&](AreaItem::Kind kind) {
+  const auto area_changes = [&](AreaItem::Kind kind) {
     return area_at(to, kind) != area_at(from, kind);
   };
-  const std::string rack = own_name_of(area_at(to, AreaItem::Kind::domain));
-  const std::string group = own_name_of(area_at(to, AreaItem::Kind::group));
-  const bool to_group = changes(AreaItem::Kind::group) && !group.empty();
-  // A part that is let go between two rows, or outside of the table, stays what it is.
-  const bool to_rack = changes(AreaItem::Kind::domain) && (!rack.empty() || !group.empty());
-  std::vector<std::string> parts;
+  const std::string rack = bare_area_name(area_at(to, AreaItem::Kind::domain));
+  const std::string group = bare_area_name(area_at(to, AreaItem::Kind::group));
+  const bool changes_group = area_changes(AreaItem::Kind::group) && !group.empty();
+  // A component dropped outside every domain and group keeps its domain.
+  const bool changes_domain =
+      area_changes(AreaItem::Kind::domain) && (!rack.empty() || !group.empty());
+  std::vector<std::string> moved_names;
   for (ComponentItem* const item : scene_.selected_components()) {
-    if (item->kind() != "client") parts.push_back(utf8(item->name()));
-    item->setPos(before_drag_[item->name()]);
+    if (item->kind() != "client") moved_names.push_back(to_utf8(item->name()));
+    item->setPos(positions_before_drag_[item->name()]);
   }
-  const AreaItem* const left = area_at(from, AreaItem::Kind::group);
-  if (to_group && left != nullptr &&
-      std::ranges::all_of(left->members, [](const auto* m) { return m->shown_by()->isSelected(); }))
-    return Q_EMIT say(tr("%1 would have no member left.").arg(left->name()));
-  document_.change(tr("Move"), [&](DocumentEdit& edit) {
-    return std::ranges::all_of(parts, [&](const std::string& part) {
-      return (!to_rack || move_to_domain(edit, part, rack)) &&
-             (!to_group || move_to_group(edit, part, group));
+  const AreaItem* const source_group = area_at(from, AreaItem::Kind::group);
+  if (changes_group && source_group != nullptr &&
+      std::ranges::all_of(source_group->members,
+                          [](const auto* m) { return m->stack_top()->isSelected(); }))
+    return Q_EMIT status_message(tr("%1 would have no member left.").arg(source_group->name()));
+  document_.apply_edit(tr("Move"), [&](DocumentEdit& edit) {
+    return std::ranges::all_of(moved_names, [&](const std::string& name) {
+      return (!changes_domain || move_to_domain(edit, name, rack)) &&
+             (!changes_group || move_to_group(edit, name, group));
     });
   });
 }

@@ -1,4 +1,6 @@
-// Canvas: the document as a drawing, and the ways to change it by hand.
+// The editable diagram of the design page. `CanvasScene` redraws when the document changes, and
+// `CanvasView` turns mouse, key and drop events into undo commands. The rest of this folder is the
+// palette of components and the bar that suggests the next step.
 #pragma once
 
 #include <functional>
@@ -11,21 +13,21 @@
 
 namespace nines::gui {
 
-/// The diagram of a document, made anew whenever that changes.
+/// A diagram that is rebuilt whenever the document changes in a visible way.
 class CanvasScene final : public Diagram {
   Q_OBJECT
  public:
   explicit CanvasScene(Document& document, QObject* parent = nullptr);
 
  private:
-  void document_changed();
-  void show_problems();
+  void on_document_changed();
+  void mark_problems();
 
   Document& document_;
-  std::string drawing_;  ///< all that the drawing shows, as a text
+  std::string signature_;  ///< text of everything the diagram shows, to skip needless redraws
 };
 
-/// The window onto it: drop, keys and the tools.
+/// The view that edits a `CanvasScene`: drag and drop, keyboard commands and link tools.
 class CanvasView final : public DiagramView {
   Q_OBJECT
  public:
@@ -35,44 +37,41 @@ class CanvasView final : public DiagramView {
 
   void set_tool(Tool tool);
   Tool tool() const { return tool_; }
-  /// In playback the drawing is looked at, not changed.
+  /// The canvas is read-only during playback.
   void set_read_only(bool read_only);
-  bool read_only() const { return read_only_; }
+  bool is_read_only() const { return read_only_; }
 
-  // What the menus do. Each is one command.
-  /// Without a place: where it belongs in a table, or in the middle of a free drawing.
-  QString add(const QString& kind, std::optional<QPointF> at = {});
-  /// Types a name where it stands.
-  void edit_name(const QString& name);
+  /// Adds a component, template or rack as one undo command, and returns its name ("" on failure).
+  /// Without `scene_pos`, a free layout puts it near the centre of the view.
+  QString add_from_palette(const QString& kind, std::optional<QPointF> scene_pos = {});
+  void edit_name_inline(const QString& name);
   void remove_selected();
   void copy_selected();
   void cut_selected();
   void paste();
   void duplicate_selected();
-  void select_everything();
-  enum class Edge : unsigned char { left, right, top, bottom, row, column };
-  void align(Edge edge);
-  /// The drawing becomes a table.
-  void lay_out();
-  /// The parts get positions, and may stand anywhere from now on.
-  void place_freely();
-  void add_twin_of_selected();
+  void select_all();
+  enum class Alignment : unsigned char { left, right, top, bottom, row, column };
+  void align(Alignment alignment);
+  void switch_to_table_layout();
+  /// Gives each component an explicit position, so that it can be dragged anywhere.
+  void switch_to_free_layout();
+  void clone_selected();
   void group_selected(const QString& policy);
-  void put_in_domain();
+  void put_selection_in_rack();
   void link_selected();
-  void service_from_selected();
+  void add_service_from_selection();
 
-  static constexpr double kStep = 10.0;  ///< of the grid that things stand on
-  static constexpr const char* kMime = "application/x-nines-kind";
-  /// Before the name of a ready-made part, where else a kind stands.
-  static constexpr const char* kPart = "part:";
-  static constexpr const char* kRack = "rack";
+  static constexpr double kGridStep = 10.0;
+  static constexpr const char* kMimeType = "application/x-nines-kind";
+  /// Marks a palette entry as a template (a ready-made group) rather than a component kind.
+  static constexpr const char* kTemplatePrefix = "part:";
+  static constexpr const char* kRackKind = "rack";
 
  Q_SIGNALS:
   void tool_changed();
-  /// A thing was clicked in playback.
-  void clicked_to_look(const QString& name, QPoint global);
-  void say(const QString& text);
+  void context_menu_requested(const QString& name, QPoint global_pos);
+  void status_message(const QString& message);
 
  protected:
   void keyPressEvent(QKeyEvent* event) override;
@@ -88,42 +87,43 @@ class CanvasView final : public DiagramView {
 
  private:
   ComponentItem* component_at(QPoint position) const;
-  /// A component or the members of a group: what a link may begin or end at.
-  QStringList ends_at(QPoint position) const;
-  /// From a border a link is drawn without the tool.
-  bool is_border(QPoint position) const;
-  QString add_ready_made(const QString& part, std::optional<QPointF> at);
-  QString add_rack(std::optional<QPointF> at);
-  QString add_single(const QString& kind, std::optional<QPointF> at);
-  QPointF free_place();
-  /// The innermost group or domain at a place; null: none, or many that are folded.
-  const AreaItem* area_at(QPointF at, AreaItem::Kind kind) const;
-  /// Into the rack and the group where the selected parts were let go.
-  void settle_in_table(const ComponentItem& dragged, QPointF from);
+  /// Returns the components that a link at `position` would attach to: one, a stack or a group.
+  QStringList link_ends_at(QPoint position) const;
+  /// Returns true on the border of a component or group, where a drag starts a link.
+  bool is_link_handle_at(QPoint position) const;
+  QString add_template(const QString& template_name, std::optional<QPointF> scene_pos);
+  QString add_rack(std::optional<QPointF> scene_pos);
+  QString add_single_component(const QString& kind, std::optional<QPointF> scene_pos);
+  QPointF find_free_position();
+  /// Returns the innermost area of that kind at `scene_pos`, or null.
+  const AreaItem* area_at(QPointF scene_pos, AreaItem::Kind kind) const;
+  /// Moves the selected components into the domain and group where they were dropped.
+  void drop_in_table(const ComponentItem& dragged, QPointF from);
   void begin_link(QPoint position);
   void end_link(QPoint position);
   std::map<std::string, Position> positions_of_selected() const;
-  std::map<std::string, Position> laid_out() const;
-  /// Adds components with their positions; all others stay where they are.
-  bool add_parts(const QString& what, const std::function<bool(DocumentEdit&)>& add);
-  void keep_positions(const QString& what, const QString& merge = {});
-  void connect_to(const QStringList& from, const QStringList& to);
-  void join_copies(const QStringList& linked);
-  std::vector<std::string> selected() const;
+  std::map<std::string, Position> auto_placed_positions() const;
+  /// Runs `add_to_document` as one undo command, after pinning the auto-placed components.
+  bool add_components(const QString& description,
+                      const std::function<bool(DocumentEdit&)>& add_to_document);
+  void save_moved_positions(const QString& description, const QString& merge_key = {});
+  void connect_components(const QStringList& from, const QStringList& to);
+  void link_replicas(const QStringList& linked_names);
+  std::vector<std::string> selected_names() const;
 
   Document& document_;
   CanvasScene& scene_;
   Tool tool_ = Tool::select;
   bool read_only_ = false;
-  QStringList connecting_;
-  QLineEdit* name_field_ = nullptr;
-  QGraphicsLineItem* rubber_ = nullptr;
-  QPoint pressed_at_;
-  std::map<QString, QPointF> before_drag_;
+  QStringList link_sources_;
+  QLineEdit* name_editor_ = nullptr;
+  QGraphicsLineItem* link_preview_ = nullptr;
+  QPoint press_pos_;
+  std::map<QString, QPointF> positions_before_drag_;
 
  Q_SIGNALS:
-  void rename_asked(const QString& name);
-  void renamed(const QString& name, const QString& by);
+  void rename_requested(const QString& name);
+  void name_edited(const QString& name, const QString& new_name);
 };
 
 }  // namespace nines::gui

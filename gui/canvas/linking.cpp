@@ -1,4 +1,4 @@
-// Linking by hand, and services of what is selected.
+// Creates links, replication streams and services from mouse drags and from the selection.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -6,14 +6,14 @@
 #include <QGraphicsLineItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-bool is_device(const QString& kind) {
-  static const QStringList kDevices{"switch", "router", "firewall", "wan", "internet"};
-  return kDevices.contains(kind);
+bool is_network_device(const QString& kind) {
+  static const QStringList kDeviceKinds{"switch", "router", "firewall", "wan", "internet"};
+  return kDeviceKinds.contains(kind);
 }
 
 }  // namespace
@@ -22,108 +22,114 @@ void CanvasView::link_selected() {
   if (read_only_) return;
   const std::vector<ComponentItem*> items = scene_.selected_components();
   if (items.size() < 2) {
-    Q_EMIT say(tr("Select two or more components to link: all are linked to the first device."));
+    Q_EMIT status_message(
+        tr("Select two or more components to link: all are linked to the first device."));
     return;
   }
-  // To the network device among them; else to the first.
+  // The hub is the first selected network device, or else the first selected component.
   const ComponentItem* hub = items.front();
   std::vector<std::string> names;
   for (const ComponentItem* item : items) {
-    if (is_device(item->kind()) && !is_device(hub->kind())) hub = item;
-    names.push_back(utf8(item->name()));
+    if (is_network_device(item->kind()) && !is_network_device(hub->kind())) hub = item;
+    names.push_back(to_utf8(item->name()));
   }
-  document_.change(tr("Link"),
-                   [&](DocumentEdit& edit) { return add_links(edit, {utf8(hub->name())}, names); });
+  document_.apply_edit(tr("Link"), [&](DocumentEdit& edit) {
+    return add_links(edit, {to_utf8(hub->name())}, names);
+  });
 }
 
-void CanvasView::service_from_selected() {
+void CanvasView::add_service_from_selection() {
   if (read_only_) return;
-  const Topology& topology = document_.shown();
-  std::string from;
-  std::vector<std::string> through;
+  const Topology& topology = document_.displayed_topology();
+  std::string client;
+  std::vector<std::string> groups;
   for (const QString& name : scene_.selected_names()) {
     if (const ComponentItem* item = scene_.component(name)) {
-      if (item->kind() == "client") from = utf8(name);
-    } else if (const auto at = scene_.areas().find(name);
-               at != scene_.areas().end() && at->second->kind() == AreaItem::Kind::group) {
-      through.push_back(utf8(name));
+      if (item->kind() == "client") client = to_utf8(name);
+    } else if (const auto area_it = scene_.areas().find(name);
+               area_it != scene_.areas().end() &&
+               area_it->second->kind() == AreaItem::Kind::group) {
+      groups.push_back(to_utf8(name));
     }
   }
-  // Without a selection: from the first client through all groups, from left to right, or
-  // from top to bottom in a table.
-  if (from.empty()) {
+  // Defaults: the first client, and all top-level groups. Groups are ordered from left to right,
+  // then from top to bottom.
+  if (client.empty()) {
     for (const TopologyComponent& c : topology.components) {
-      if (from.empty() && c.is(Part::client)) from = c.name;
+      if (client.empty() && c.has_network_role(NetworkRole::client)) client = c.name;
     }
   }
-  if (through.empty()) {
-    std::set<std::string> inner;  // a request to the outer group passes these, too
+  if (groups.empty()) {
+    std::set<std::string> nested_groups;  // a request to the outer group already passes these
     for (const TopologyGroup& group : topology.groups) {
-      for (const Ref member : group.all_members()) {
-        if (member.group) inner.insert(topology.groups[member.index].whole_name());
+      for (const EntityRef member : group.all_members()) {
+        if (member.is_group) nested_groups.insert(topology.groups[member.index].declared_name());
       }
     }
     for (const auto& [name, area] : scene_.areas()) {
-      if (area->kind() != AreaItem::Kind::group || inner.count(utf8(name)) > 0) continue;
-      through.push_back(utf8(name));
+      if (area->kind() != AreaItem::Kind::group || nested_groups.count(to_utf8(name)) > 0) continue;
+      groups.push_back(to_utf8(name));
     }
   }
-  std::sort(through.begin(), through.end(), [&](const std::string& a, const std::string& b) {
-    const auto left = [&](const std::string& n) {
+  std::sort(groups.begin(), groups.end(), [&](const std::string& a, const std::string& b) {
+    const auto top_left = [&](const std::string& n) {
       const QRectF& box = scene_.areas().at(QString::fromStdString(n))->box();
       return std::pair(box.left(), box.top());
     };
-    return left(a) < left(b);
+    return top_left(a) < top_left(b);
   });
-  if (from.empty() || through.empty()) {
-    Q_EMIT say(tr("A service goes from a client through groups: draw a client and a group first."));
+  if (client.empty() || groups.empty()) {
+    Q_EMIT status_message(
+        tr("A service goes from a client through groups: draw a client and a group first."));
     return;
   }
-  const std::string name = free_name(document_.loaded().root, "service");
-  document_.change(tr("Add service %1").arg(QString::fromStdString(name)),
-                   [&](DocumentEdit& edit) { return add_service(edit, name, from, through); });
+  const std::string name = unused_name(document_.loaded().root, "service");
+  document_.apply_edit(tr("Add service %1").arg(QString::fromStdString(name)),
+                       [&](DocumentEdit& edit) { return add_service(edit, name, client, groups); });
 }
 
-void CanvasView::connect_to(const QStringList& from, const QStringList& to) {
-  const auto names = [](const QStringList& list) {
+void CanvasView::connect_components(const QStringList& from, const QStringList& to) {
+  const auto to_utf8_list = [](const QStringList& list) {
     std::vector<std::string> out;
-    for (const QString& name : list) out.push_back(utf8(name));
+    for (const QString& name : list) out.push_back(to_utf8(name));
     return out;
   };
   if (tool_ == Tool::stream) {
-    document_.change(tr("Add stream"), [&](DocumentEdit& edit) {
-      return add_stream(edit, utf8(from.front()), utf8(to.front()));
+    document_.apply_edit(tr("Add stream"), [&](DocumentEdit& edit) {
+      return add_stream(edit, to_utf8(from.front()), to_utf8(to.front()));
     });
     return;
   }
-  document_.change(tr("Link %1 to %2").arg(from.join(", "), to.join(", ")),
-                   [&](DocumentEdit& edit) { return add_links(edit, names(from), names(to)); });
-  join_copies(from + to);
+  document_.apply_edit(
+      tr("Link %1 to %2").arg(from.join(", "), to.join(", ")),
+      [&](DocumentEdit& edit) { return add_links(edit, to_utf8_list(from), to_utf8_list(to)); });
+  link_replicas(from + to);
 }
 
-/// Members that nothing joins would not hear each other, and copies would never get a write. Where
-/// network devices are drawn, they join the members, and no link is added.
-void CanvasView::join_copies(const QStringList& linked) {
+/// Links the members of each failover group whose first member was just linked, so that heartbeats
+/// and writes can pass. Does nothing if the design has network devices to carry that traffic.
+void CanvasView::link_replicas(const QStringList& linked_names) {
   for (const auto& [name, item] : scene_.components()) {
-    if (is_device(item->kind())) return;
+    if (is_network_device(item->kind())) return;
   }
-  const Topology topology = document_.shown();
+  const Topology topology = document_.displayed_topology();
   for (const TopologyGroup& group : topology.groups) {
     if (group.policy == nullptr || !group.policy->has_roles) continue;
     std::vector<std::string> members;
-    for (const Ref ref : group.members) {
-      if (!ref.group) members.push_back(topology.components[ref.index].name);
+    for (const EntityRef ref : group.members) {
+      if (!ref.is_group) members.push_back(topology.components[ref.index].name);
     }
-    if (members.size() < 2 || !linked.contains(QString::fromStdString(members.front()))) continue;
-    document_.change(tr("Link the members"),
-                     [&](DocumentEdit& edit) { return add_links(edit, members, members); });
+    if (members.size() < 2 || !linked_names.contains(QString::fromStdString(members.front())))
+      continue;
+    document_.apply_edit(tr("Link the members"),
+                         [&](DocumentEdit& edit) { return add_links(edit, members, members); });
   }
 }
 
-QStringList CanvasView::ends_at(QPoint position) const {
+QStringList CanvasView::link_ends_at(QPoint position) const {
   QStringList names;
   if (const ComponentItem* component = component_at(position)) {
-    for (const ComponentItem* part : component->parts()) names << part->name();
+    for (const ComponentItem* part : component->stacked_items()) names << part->name();
     return names;
   }
   for (const QGraphicsItem* item : items(position)) {
@@ -135,29 +141,29 @@ QStringList CanvasView::ends_at(QPoint position) const {
   return names;
 }
 
-bool CanvasView::is_border(QPoint position) const {
+bool CanvasView::is_link_handle_at(QPoint position) const {
   const ComponentItem* const item = component_at(position);
-  if (item == nullptr) return !ends_at(position).isEmpty();
-  return item->is_border(item->mapFromScene(mapToScene(position)));
+  if (item == nullptr) return !link_ends_at(position).isEmpty();
+  return item->is_on_border(item->mapFromScene(mapToScene(position)));
 }
 
 void CanvasView::begin_link(QPoint position) {
-  connecting_ = ends_at(position);
-  if (connecting_.isEmpty()) return;
+  link_sources_ = link_ends_at(position);
+  if (link_sources_.isEmpty()) return;
   QPointF from;
-  for (const QString& name : connecting_) from += scene_.component(name)->pos();
-  rubber_ =
-      scene_.addLine(QLineF(from / static_cast<double>(connecting_.size()), mapToScene(position)),
+  for (const QString& name : link_sources_) from += scene_.component(name)->pos();
+  link_preview_ =
+      scene_.addLine(QLineF(from / static_cast<double>(link_sources_.size()), mapToScene(position)),
                      QPen(scene_.theme().accent, 2, Qt::DashLine));
-  rubber_->setZValue(50);
+  link_preview_->setZValue(50);
 }
 
 void CanvasView::end_link(QPoint position) {
-  delete rubber_;
-  rubber_ = nullptr;
-  const QStringList from = std::exchange(connecting_, {});
-  const QStringList to = ends_at(position);
-  if (!to.isEmpty() && to != from) connect_to(from, to);
+  delete link_preview_;
+  link_preview_ = nullptr;
+  const QStringList from = std::exchange(link_sources_, {});
+  const QStringList to = link_ends_at(position);
+  if (!to.isEmpty() && to != from) connect_components(from, to);
 }
 
 }  // namespace nines::gui

@@ -4,35 +4,35 @@
 #include <QHBoxLayout>
 #include <QPainter>
 
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-/// What is said, and what the button says.
-std::pair<QString, QString> words_of(NextStep step) {
+/// Returns the message and the button label for `step`.
+std::pair<QString, QString> step_texts(NextStep step) {
   switch (step) {
     case NextStep::none:
       break;
-    case NextStep::both:
+    case NextStep::add_client_and_server:
       return {NextStepBar::tr("Next: who asks, and who answers?"), NextStepBar::tr("Add both")};
-    case NextStep::client:
+    case NextStep::add_client:
       return {NextStepBar::tr("Next: who asks?"), NextStepBar::tr("Add users")};
-    case NextStep::part:
+    case NextStep::add_server:
       return {NextStepBar::tr("Next: who serves them?"), NextStepBar::tr("Add a server")};
-    case NextStep::group:
+    case NextStep::add_group:
       return {NextStepBar::tr("Next: which servers stand in for each other?"),
               NextStepBar::tr("Group the servers")};
-    case NextStep::service:
+    case NextStep::add_service:
       return {NextStepBar::tr("Next: which way do the requests take?"),
               NextStepBar::tr("Add a service")};
-    case NextStep::failures:
+    case NextStep::add_failures:
       return {NextStepBar::tr("Next: nothing here can fail. Real servers do."),
               NextStepBar::tr("Add the usual failures")};
-    case NextStep::power:
+    case NextStep::add_power_failures:
       return {NextStepBar::tr("Next: your racks never fail. Real ones lose power."),
               NextStepBar::tr("Let the power fail")};
-    case NextStep::objective:
+    case NextStep::add_objective:
       return {NextStepBar::tr("Next: how good is good enough?"), NextStepBar::tr("Ask for 99.9 %")};
   }
   return {};
@@ -42,76 +42,79 @@ std::pair<QString, QString> words_of(NextStep step) {
 
 NextStepBar::NextStepBar(Document& document, Problems& problems)
     : document_(document), problems_(problems) {
-  words_ = new Caption(TypeSize::text);
-  words_->setWordWrap(true);
-  button_ = make_button(ButtonRole::outline, "next-step");
-  close_ = make_button(ButtonRole::quiet, "no-next-step");
-  close_->setText(QStringLiteral("×"));
+  message_label_ = new ThemedLabel(FontSize::body);
+  message_label_->setWordWrap(true);
+  action_button_ = make_button(ButtonRole::outline, "next-step");
+  close_button_ = make_button(ButtonRole::compact, "no-next-step");
+  close_button_->setText(QStringLiteral("×"));
   auto* layout = new QHBoxLayout(this);
-  layout->setContentsMargins(4 * kSpace, 3 * kSpace, 3 * kSpace, kSpace);
-  layout->addWidget(words_, 1);
-  layout->addWidget(button_);
-  layout->addWidget(close_);
-  connect(button_, &QPushButton::clicked, this, &NextStepBar::act);
-  connect(close_, &QPushButton::clicked, this, [this] {
-    about_ == About::rates ? void(is_imported_ = false) : void(declined_.insert(step_));
-    renew();
+  layout->setContentsMargins(4 * kSpacing, 3 * kSpacing, 3 * kSpacing, kSpacing);
+  layout->addWidget(message_label_, 1);
+  layout->addWidget(action_button_);
+  layout->addWidget(close_button_);
+  connect(action_button_, &QPushButton::clicked, this, &NextStepBar::on_button_clicked);
+  connect(close_button_, &QPushButton::clicked, this, [this] {
+    topic_ == Topic::import_notice ? void(is_imported_ = false)
+                                   : void(dismissed_steps_.insert(step_));
+    refresh();
   });
-  connect(&problems_, &Problems::changed, this, &NextStepBar::renew);
-  connect(&document_, &Document::opening, this, [this] {
-    declined_.clear();
+  connect(&problems_, &Problems::changed, this, &NextStepBar::refresh);
+  connect(&document_, &Document::about_to_open, this, [this] {
+    dismissed_steps_.clear();
     is_imported_ = false;
   });
 }
 
-void NextStepBar::tell_of_import() {
+void NextStepBar::show_import_notice() {
   is_imported_ = true;
-  renew();
+  refresh();
 }
 
-void NextStepBar::set_resting(bool resting) {
-  is_resting_ = resting;
-  renew();
+void NextStepBar::set_suppressed(bool suppressed) {
+  is_suppressed_ = suppressed;
+  refresh();
 }
 
-void NextStepBar::renew() {
-  step_ = next_step(document_.shown());
-  const std::vector<Diagnostic>& problems = problems_.all();
-  about_ = !problems.empty()                                       ? About::problem
-           : is_imported_ && !is_unfinished(step_)                 ? About::rates
-           : step_ != NextStep::none && !declined_.contains(step_) ? About::step
-                                                                   : About::nothing;
-  auto [words, button] = words_of(step_);
-  if (about_ == About::problem) {
-    words = told(problems.front().message);
-    words = words.left(1).toUpper() + words.mid(1);
-    if (problems.size() > 1) words += " " + tr("(%1 more)").arg(problems.size() - 1);
-    button = problems_.button_of(0);
-  } else if (about_ == About::rates) {
-    words = tr("The failure rates are ours: a configuration does not tell them.");
-    button = tr("Look at them");
+void NextStepBar::refresh() {
+  step_ = suggest_next_step(document_.displayed_topology());
+  const std::vector<Diagnostic>& problems = problems_.diagnostics();
+  topic_ = !problems.empty()                                              ? Topic::problem
+           : is_imported_ && !is_unfinished(step_)                        ? Topic::import_notice
+           : step_ != NextStep::none && !dismissed_steps_.contains(step_) ? Topic::suggestion
+                                                                          : Topic::none;
+  auto [message_text, button_text] = step_texts(step_);
+  if (topic_ == Topic::problem) {
+    message_text = translate_message(problems.front().message);
+    message_text = message_text.left(1).toUpper() + message_text.mid(1);
+    if (problems.size() > 1) message_text += " " + tr("(%1 more)").arg(problems.size() - 1);
+    button_text = problems_.fix_label(0);
+  } else if (topic_ == Topic::import_notice) {
+    message_text = tr("The failure rates are ours: a configuration does not tell them.");
+    button_text = tr("Look at them");
   }
-  words_->setText(words);
-  button_->setText(button.replace("&", "&&"));
-  button_->setAccessibleName(button.isEmpty() ? tr("Next step") : QString());
-  button_->setVisible(!button.isEmpty());
-  set_role(*button_, about_ == About::problem ? ButtonRole::usual : ButtonRole::outline);
-  close_->setAccessibleName(tr("Not now"));
-  close_->setVisible(about_ != About::problem);
-  setVisible(about_ != About::nothing && !is_resting_);
+  message_label_->setText(message_text);
+  action_button_->setText(button_text.replace("&", "&&"));
+  action_button_->setAccessibleName(button_text.isEmpty() ? tr("Next step") : QString());
+  action_button_->setVisible(!button_text.isEmpty());
+  set_button_role(*action_button_,
+                  topic_ == Topic::problem ? ButtonRole::normal : ButtonRole::outline);
+  close_button_->setAccessibleName(tr("Not now"));
+  close_button_->setVisible(topic_ != Topic::problem);
+  setVisible(topic_ != Topic::none && !is_suppressed_);
   update();
 }
 
-void NextStepBar::act() {
-  if (about_ == About::problem) return problems_.mend(0);
-  if (about_ == About::step) {
-    document_.change(words_of(step_).second,
-                     [step = step_](DocumentEdit& edit) { return take_step(edit, step); });
+void NextStepBar::on_button_clicked() {
+  if (topic_ == Topic::problem) return problems_.apply_fix(0);
+  if (topic_ == Topic::suggestion) {
+    document_.apply_edit(step_texts(step_).second, [step = step_](DocumentEdit& edit) {
+      return apply_next_step(edit, step);
+    });
     return;
   }
   is_imported_ = false;
-  renew();
-  Q_EMIT rates_asked();
+  refresh();
+  Q_EMIT failure_rates_requested();
 }
 
 void NextStepBar::paintEvent(QPaintEvent*) {
@@ -119,13 +122,13 @@ void NextStepBar::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(about_ == About::problem ? theme.warm_ground : theme.accent_ground);
-  painter.drawRoundedRect(rect().adjusted(2 * kSpace, 2 * kSpace, -2 * kSpace, 0), kCorner,
-                          kCorner);
+  painter.setBrush(topic_ == Topic::problem ? theme.warning_fill : theme.accent_fill);
+  painter.drawRoundedRect(rect().adjusted(2 * kSpacing, 2 * kSpacing, -2 * kSpacing, 0),
+                          kCornerRadius, kCornerRadius);
 }
 
 void NextStepBar::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) renew();
+  if (event->type() == QEvent::LanguageChange) refresh();
   QWidget::changeEvent(event);
 }
 

@@ -1,4 +1,4 @@
-// The bar above the canvas: the gravest problem or lack of a design, and the button that mends it.
+// The bar above the canvas: shows the first problem or the next design step, with a fix button.
 #pragma once
 
 #include <set>
@@ -15,35 +15,35 @@ class NextStepBar final : public QWidget {
  public:
   NextStepBar(Document& document, Problems& problems);
 
-  /// The document came from a configuration, which says nothing of failures.
-  void tell_of_import();
-  /// It stays away from a playback and from a class.
-  void set_resting(bool resting);
-  QString words() const { return words_->text(); }
-  QPushButton* button() const { return button_; }
+  /// Warns that an imported configuration has no failure rates, so that defaults were used.
+  void show_import_notice();
+  /// Hides the bar, as playback and presentation mode require.
+  void set_suppressed(bool suppressed);
+  QString message() const { return message_label_->text(); }
+  QPushButton* button() const { return action_button_; }
 
  Q_SIGNALS:
-  void rates_asked();
+  void failure_rates_requested();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
   void changeEvent(QEvent* event) override;
 
  private:
-  enum class About : unsigned char { nothing, problem, step, rates };
-  void renew();
-  void act();
+  enum class Topic : unsigned char { none, problem, suggestion, import_notice };
+  void refresh();
+  void on_button_clicked();
 
   Document& document_;
   Problems& problems_;
-  About about_ = About::nothing;
+  Topic topic_ = Topic::none;
   NextStep step_ = NextStep::none;
-  std::set<NextStep> declined_;
+  std::set<NextStep> dismissed_steps_;
   bool is_imported_ = false;
-  bool is_resting_ = false;
-  Caption* words_;
-  QPushButton* button_;
-  QPushButton* close_;
+  bool is_suppressed_ = false;
+  ThemedLabel* message_label_;
+  QPushButton* action_button_;
+  QPushButton* close_button_;
 };
 
 }  // namespace nines::gui

@@ -4,9 +4,9 @@
 #include <QMimeData>
 
 #include "gui/canvas/canvas.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "gui/style/poster_controls.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/painted_controls.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 
@@ -16,21 +16,21 @@ namespace {
 constexpr int kKindRole = Qt::UserRole;
 constexpr int kIconRole = Qt::UserRole + 1;
 
-void compose_entry(Poster& poster, const QModelIndex& entry) {
-  const QString words = entry.data().toString();
-  const bool has_words = poster.width() > Palette::kNarrow;
+void paint_palette_entry(PaintedPage& page, const QModelIndex& entry) {
+  const QString label = entry.data().toString();
+  const bool has_label = page.width() > Palette::kIconOnlyWidth;
   if (!entry.flags().testFlag(Qt::ItemIsEnabled)) {
-    if (!has_words) return poster.rule({}, poster.width());
-    poster.write(words, {TypeSize::note, &Theme::faint, Weight::bold}, {kSpace, 10},
-                 poster.width());
+    if (!has_label) return page.add_rule({}, page.width());
+    page.add_text(label, {FontSize::caption, &Theme::muted_text, FontWeight::bold}, {kSpacing, 10},
+                  page.width());
     return;
   }
   const QString icon_name = entry.data(kIconRole).toString();
-  if (!icon_name.isEmpty()) add_icon(poster, icon_name, {has_words ? kSpace : 2.0, 0, 20, 20});
-  if (!has_words && icon_name.isEmpty()) poster.write("…", {}, {6, 0}, 20);
-  if (!has_words) return;
-  poster.write(words, {TypeSize::text, icon_name.isEmpty() ? &Theme::faint : &Theme::text}, {38, 0},
-               poster.width() - 38);
+  if (!icon_name.isEmpty()) add_icon(page, icon_name, {has_label ? kSpacing : 2.0, 0, 20, 20});
+  if (!has_label && icon_name.isEmpty()) page.add_text("…", {}, {6, 0}, 20);
+  if (!has_label) return;
+  page.add_text(label, {FontSize::body, icon_name.isEmpty() ? &Theme::muted_text : &Theme::text},
+                {38, 0}, page.width() - 38);
 }
 
 }  // namespace
@@ -39,78 +39,82 @@ Palette::Palette() {
   setObjectName("palette");
   setDragEnabled(true);
   setResizeMode(QListView::Adjust);
-  new PosterRows(compose_entry, *this);
-  const auto show_all = [this](const QListWidgetItem* item) {
-    if (item->data(kKindRole).toString().isEmpty() && !std::exchange(has_all_, true))
-      QMetaObject::invokeMethod(this, &Palette::fill, Qt::QueuedConnection);
+  new PaintedRowDelegate(paint_palette_entry, *this);
+  const auto expand_if_more_item = [this](const QListWidgetItem* item) {
+    if (item->data(kKindRole).toString().isEmpty() && !std::exchange(shows_all_kinds_, true))
+      QMetaObject::invokeMethod(this, &Palette::populate, Qt::QueuedConnection);
   };
-  connect(this, &QListWidget::itemClicked, this, [show_all](const QListWidgetItem* item) {
-    if (item->flags().testFlag(Qt::ItemIsEnabled)) show_all(item);
-  });
-  connect(this, &QListWidget::itemActivated, this, [this, show_all](const QListWidgetItem* item) {
-    const QString kind = item->data(kKindRole).toString();
-    kind.isEmpty() ? show_all(item) : Q_EMIT asked(kind);
-  });
-  fill();
+  connect(this, &QListWidget::itemClicked, this,
+          [expand_if_more_item](const QListWidgetItem* item) {
+            if (item->flags().testFlag(Qt::ItemIsEnabled)) expand_if_more_item(item);
+          });
+  connect(this, &QListWidget::itemActivated, this,
+          [this, expand_if_more_item](const QListWidgetItem* item) {
+            const QString kind = item->data(kKindRole).toString();
+            kind.isEmpty() ? expand_if_more_item(item) : Q_EMIT add_requested(kind);
+          });
+  populate();
 }
 
 QMimeData* Palette::mimeData(const QList<QListWidgetItem*>& items) const {
   auto* mime = new QMimeData;
   if (!items.isEmpty())
-    mime->setData(CanvasView::kMime, items.front()->data(kKindRole).toString().toUtf8());
+    mime->setData(CanvasView::kMimeType, items.front()->data(kKindRole).toString().toUtf8());
   return mime;
 }
 
 void Palette::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) fill();
+  if (event->type() == QEvent::LanguageChange) populate();
   QListWidget::changeEvent(event);
 }
 
-void Palette::fill() {
+void Palette::populate() {
   setAccessibleName(tr("Parts: drag them onto the canvas, or press Enter"));
   const int row = currentRow();
   clear();
-  QStringList listed;
-  const auto add = [&](const QString& words, const QString& kind, const QString& icon_name,
-                       const QString& tip) {
-    auto* item = new QListWidgetItem(words, this);
+  QStringList listed_kinds;
+  const auto add_item = [&](const QString& label, const QString& kind, const QString& icon_name,
+                            const QString& tooltip) {
+    auto* item = new QListWidgetItem(label, this);
     item->setData(kKindRole, kind);
     item->setData(kIconRole, icon_name);
-    item->setToolTip(tip.isEmpty() ? words : words + ": " + tip);
+    item->setToolTip(tooltip.isEmpty() ? label : label + ": " + tooltip);
     if (kind.isEmpty()) item->setFlags(Qt::ItemIsEnabled);
-    listed << kind;
+    listed_kinds << kind;
   };
-  const auto add_head = [&](const QString& words) {
-    (new QListWidgetItem(words, this))->setFlags({});
+  const auto add_heading = [&](const QString& label) {
+    (new QListWidgetItem(label, this))->setFlags({});
   };
-  const auto add_ready = [&](const QString& words, const char* name, const char* icon_name) {
-    add(words, CanvasView::kPart + QString(name), icon_name,
-        tr("Ready-made, with the usual failures"));
+  const auto add_template = [&](const QString& label, const char* name, const char* icon_name) {
+    add_item(label, CanvasView::kTemplatePrefix + QString(name), icon_name,
+             tr("Ready-made, with the usual failures"));
   };
-  const auto add_kind = [&](const QString& words, const std::string& name) {
-    add(words, text(name), text(name), told(std::ranges::find(all_kinds(), name, [](const Kind& k) {
-                                              return k.record.name;
-                                            })->record.help));
+  const auto add_kind = [&](const QString& label, const std::string& name) {
+    add_item(label, to_qstring(name), to_qstring(name),
+             translate_message(std::ranges::find(all_kinds(), name, [](const ComponentKind& k) {
+                                 return k.schema.name;
+                               })->schema.help));
   };
-  add_head(tr("Ready-made"));
-  add_ready(tr("Balancer pair"), "load-balancer-pair", "load_balancer");
-  add_ready(tr("Web servers"), "web-servers", "node");
-  add_ready(tr("Database pair"), "database-pair", "storage");
-  add_ready(QStringLiteral("Kubernetes"), "kubernetes-deployment", "pods");
-  add_head(tr("Parts"));
+  add_heading(tr("Ready-made"));
+  add_template(tr("Balancer pair"), "load-balancer-pair", "load_balancer");
+  add_template(tr("Web servers"), "web-servers", "node");
+  add_template(tr("Database pair"), "database-pair", "storage");
+  add_template(QStringLiteral("Kubernetes"), "kubernetes-deployment", "pods");
+  add_heading(tr("Parts"));
   add_kind(tr("Users"), "client");
   add_kind(tr("Server"), "node");
   add_kind(tr("Switch"), "switch");
   add_kind(tr("Storage"), "storage");
-  for (const Kind& kind : all_kinds()) {
-    const QString words = told(kind.record.name).replace('_', ' ');
-    if (has_all_ && section_of(kind) == "components" && !listed.contains(text(kind.record.name)))
-      add_kind(words.left(1).toUpper() + words.mid(1), kind.record.name);
+  for (const ComponentKind& kind : all_kinds()) {
+    const QString label = translate_message(kind.schema.name).replace('_', ' ');
+    if (shows_all_kinds_ && section_for_kind(kind) == "components" &&
+        !listed_kinds.contains(to_qstring(kind.schema.name)))
+      add_kind(label.left(1).toUpper() + label.mid(1), kind.schema.name);
   }
-  if (!has_all_) add(tr("More…"), {}, {}, {});
-  add_head(tr("Places"));
-  add(tr("Rack"), CanvasView::kRack, "domain",
-      tr("Its power fails once in 3 years. It takes its share of each group."));
+  if (!shows_all_kinds_) add_item(tr("More…"), {}, {}, {});
+  add_heading(tr("Places"));
+  add_item(tr("Rack"), CanvasView::kRackKind, "domain",
+           tr("Its power fails once in 3 years. It takes its share of each group."));
   setCurrentRow(row);
 }
 

@@ -1,4 +1,4 @@
-// What can be put on the canvas: dragged there, or added by Enter or a double click.
+// The list of components, templates and racks that the user can drag or add to the canvas.
 #pragma once
 
 #include <QListWidget>
@@ -8,21 +8,20 @@ namespace nines::gui {
 class Palette final : public QListWidget {
   Q_OBJECT
  public:
-  /// At this width it shows its icons alone.
-  static constexpr int kNarrow = 48;
+  static constexpr int kIconOnlyWidth = 48;
   Palette();
 
  Q_SIGNALS:
-  /// A kind of component, a ready-made part or a rack, as `CanvasView::add` calls it.
-  void asked(const QString& kind);
+  /// Emitted on Enter or a double click. `kind` is an argument for `CanvasView::add_from_palette`.
+  void add_requested(const QString& kind);
 
  protected:
   QMimeData* mimeData(const QList<QListWidgetItem*>& items) const override;
   void changeEvent(QEvent* event) override;
 
  private:
-  void fill();
-  bool has_all_ = false;
+  void populate();
+  bool shows_all_kinds_ = false;
 };
 
 }  // namespace nines::gui

@@ -1,86 +1,88 @@
-// The diagram follows its document.
+// `CanvasScene`: keeps the diagram in sync with the document.
 #include <algorithm>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "topologies/document/names.hpp"
 
 namespace nines::gui {
 
 CanvasScene::CanvasScene(Document& document, QObject* parent)
-    : Diagram(Hues::shown, parent), document_(document) {
-  connect(&document_, &Document::changed, this, &CanvasScene::document_changed);
-  connect(&document_, &Document::opening, this, &Diagram::close_all);
-  connect(this, &Diagram::drawn_anew, this, &CanvasScene::show_problems);
-  document_changed();
+    : Diagram(GroupColors::distinct, parent), document_(document) {
+  connect(&document_, &Document::changed, this, &CanvasScene::on_document_changed);
+  connect(&document_, &Document::about_to_open, this, &Diagram::collapse_all);
+  connect(this, &Diagram::rebuilt, this, &CanvasScene::mark_problems);
+  on_document_changed();
 }
 
-/// A change of a figure or a comment leaves the drawing as it is.
-void CanvasScene::document_changed() {
-  const Topology& topology = document_.shown();
-  std::string drawing;
-  const auto add = [&](const std::string& word) { drawing += word + '\n'; };
-  const auto add_number = [&](std::size_t number) { add(std::to_string(number)); };
+/// Redraws only if the diagram would differ; editing a failure rate or a comment usually does not.
+void CanvasScene::on_document_changed() {
+  const Topology& topology = document_.displayed_topology();
+  std::string signature;
+  const auto add_token = [&](const std::string& token) { signature += token + '\n'; };
+  const auto add_number = [&](std::size_t number) { add_token(std::to_string(number)); };
   for (const TopologyComponent& c : topology.components) {
-    add(c.name);
-    add(c.kind == nullptr ? "" : c.kind->record.name);
+    add_token(c.name);
+    add_token(c.kind == nullptr ? "" : c.kind->schema.name);
     for (const std::size_t d : c.domains) add_number(d);
-    for (const std::size_t end : c.between) add_number(end);
-    for (const Clause& clause : c.needs) {
-      for (const Ref ref : clause) add_number(2 * ref.index + (ref.group ? 1 : 0));
+    for (const std::size_t end : c.link_ends) add_number(end);
+    for (const AnyOfDependency& clause : c.dependencies) {
+      for (const EntityRef ref : clause) add_number(2 * ref.index + (ref.is_group ? 1 : 0));
     }
     for (const std::size_t host : c.hosts) add_number(host);
-    if (c.is(Part::domain) && c.settings) add_number(c.failures().size() + topology.faults.size());
-    if (c.feeds) add_number(*c.feeds);
-    if (c.fed_from) add_number(*c.fed_from);
+    if (c.has_network_role(NetworkRole::domain) && c.settings)
+      add_number(c.failure_modes().size() + topology.faults.size());
+    if (c.stream_target) add_number(*c.stream_target);
+    if (c.stream_source) add_number(*c.stream_source);
   }
   for (const TopologyGroup& g : topology.groups) {
-    add(g.name + "/" + utf8(note_on(g)));
-    for (const Ref ref : g.members) add_number(2 * ref.index + (ref.group ? 1 : 0));
+    add_token(g.name + "/" + to_utf8(describe_redundancy(g)));
+    for (const EntityRef ref : g.members) add_number(2 * ref.index + (ref.is_group ? 1 : 0));
   }
   for (const TopologyService& s : topology.services) {
-    add(s.name);
-    add_number(s.from);
-    for (const TopologyPath& path : s.paths) {
-      add("path");
+    add_token(s.name);
+    add_number(s.client);
+    for (const RequestPath& path : s.paths) {
+      add_token("path");
       for (const std::size_t g : path.groups()) add_number(g);
     }
   }
-  for (const auto& [name, at] : document_.positions()) {
-    const ComponentItem* item = component(text(name));
-    const bool there = item != nullptr && item->pos() == QPointF(at.x, at.y);
-    add(name + written(at) + (there ? "" : "moved"));
+  for (const auto& [name, position] : document_.positions()) {
+    const ComponentItem* item = component(to_qstring(name));
+    const bool is_in_place = item != nullptr && item->pos() == QPointF(position.x, position.y);
+    add_token(name + format_position(position) + (is_in_place ? "" : "moved"));
   }
-  for (const Diagnostic& d : document_.loaded().problems()) {
-    add_number(d.place.begin);
-    add(d.message);
+  for (const Diagnostic& d : document_.loaded().errors_or_warnings()) {
+    add_number(d.span.begin);
+    add_token(d.message);
   }
-  for (const std::size_t c : document_.loaded().never_reached) add_number(c);
-  if (drawing == drawing_) return;
-  drawing_ = std::move(drawing);
-  draw(document_.drawn());
+  for (const std::size_t c : document_.loaded().unreachable_replicas) add_number(c);
+  if (signature == signature_) return;
+  signature_ = std::move(signature);
+  set_content(document_.diagram_content());
 }
 
-/// Each diagnostic at the components in whose entry it stands.
-void CanvasScene::show_problems() {
+/// Attaches each diagnostic to the group or components whose YAML entry contains it.
+void CanvasScene::mark_problems() {
   std::map<QString, QStringList> problems;
-  for (const Diagnostic& diagnostic : document_.loaded().problems()) {
-    const KeyPath path = path_at(document_.loaded().root, diagnostic.place.begin);
+  for (const Diagnostic& diagnostic : document_.loaded().errors_or_warnings()) {
+    const KeyPath path = key_path_at(document_.loaded().root, diagnostic.span.begin);
     if (path.size() > 1 && path[0] == "groups")
-      mark(text(path[1]), {Mark::Look::warm, {}, told(diagnostic.message)});
-    if (path.size() < 2 || path[0] != "components" || diagnostic.warning) continue;
-    std::string malformed;
-    const std::vector<std::string> names = expanded(path[1], malformed);
+      set_mark(to_qstring(path[1]),
+               {Mark::Style::warning, {}, translate_message(diagnostic.message)});
+    if (path.size() < 2 || path[0] != "components" || diagnostic.is_warning) continue;
+    std::string range_error;
+    const std::vector<std::string> names = expand_name_range(path[1], range_error);
     const auto is_named = [&](const std::string& name) {
       return diagnostic.message.find("'" + name + "'") != std::string::npos;
     };
     for (const std::string& name : names) {
       if (is_named(name) || std::ranges::none_of(names, is_named))
-        problems[text(name)] << told(diagnostic.message);
+        problems[to_qstring(name)] << translate_message(diagnostic.message);
     }
   }
-  for (const auto& [name, texts] : problems) {
-    if (ComponentItem* const item = component(name)) item->set_problem(texts.join('\n'));
+  for (const auto& [name, messages] : problems) {
+    if (ComponentItem* const item = component(name)) item->set_problem(messages.join('\n'));
   }
 }
 

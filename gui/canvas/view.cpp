@@ -10,12 +10,12 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-QString name_of(const QGraphicsItem* item) {
+QString item_name(const QGraphicsItem* item) {
   if (const auto* c = qgraphicsitem_cast<const ComponentItem*>(item)) return c->name();
   if (const auto* e = qgraphicsitem_cast<const EdgeItem*>(item)) return e->name();
   if (const auto* a = qgraphicsitem_cast<const AreaItem*>(item)) return a->name();
@@ -31,24 +31,24 @@ CanvasView::CanvasView(Document& document, CanvasScene& scene, QWidget* parent)
   setFocusPolicy(Qt::StrongFocus);
   setObjectName("canvas");
   connect(&document_, &Document::opened, this, &CanvasView::fit);
-  connect(&scene_, &CanvasScene::drawn_anew, this, [this] {
-    rubber_ = nullptr;  // it went with the drawing
-    connecting_.clear();
+  connect(&scene_, &CanvasScene::rebuilt, this, [this] {
+    link_preview_ = nullptr;  // the scene deleted it when it was rebuilt
+    link_sources_.clear();
     set_read_only(read_only_);
   });
 }
 
-std::vector<std::string> CanvasView::selected() const {
+std::vector<std::string> CanvasView::selected_names() const {
   std::vector<std::string> names;
-  for (const QString& name : scene_.selected_names()) names.push_back(utf8(name));
+  for (const QString& name : scene_.selected_names()) names.push_back(to_utf8(name));
   return names;
 }
 
 void CanvasView::set_tool(Tool tool) {
-  // What is being drawn is dropped.
-  delete rubber_;
-  rubber_ = nullptr;
-  connecting_.clear();
+  // Cancel a link that is being dragged.
+  delete link_preview_;
+  link_preview_ = nullptr;
+  link_sources_.clear();
   if (tool == tool_) return;
   tool_ = tool;
   setDragMode(tool == Tool::select ? QGraphicsView::RubberBandDrag : QGraphicsView::NoDrag);
@@ -64,70 +64,71 @@ void CanvasView::set_read_only(bool read_only) {
   }
 }
 
-/// An empty canvas sketches what comes first.
+/// On an empty canvas, paints dashed placeholders for a client and a server.
 void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
   if (!scene_.components().empty() || !scene_.areas().empty()) return;
   const Theme& theme = scene_.theme();
   painter->save();
   painter->translate(mapToScene(viewport()->rect().center()));
-  const double size = std::min(text_scale(), viewport()->height() / 170.0) / zoom();
-  painter->scale(size, size);
-  painter->setPen(QPen(theme.edge, 1, Qt::DashLine));
+  const double scale_factor = std::min(text_scale(), viewport()->height() / 170.0) / zoom();
+  painter->scale(scale_factor, scale_factor);
+  painter->setPen(QPen(theme.border, 1, Qt::DashLine));
   painter->drawLine(0, -20, 0, 20);
-  const QStyleOptionGraphicsItem plain;
+  const QStyleOptionGraphicsItem default_option;
   for (const bool is_server : {false, true}) {
-    ComponentItem sketch(is_server ? tr("server") : tr("users"), {}, is_server ? "node" : "client",
-                         kCardWidth, &theme);
-    sketch.set_mark({Mark::Look::absent});
+    ComponentItem placeholder(is_server ? tr("server") : tr("users"), {},
+                              is_server ? "node" : "client", kMinCardWidth, &theme);
+    placeholder.set_mark({Mark::Style::absent});
     painter->translate(0, is_server ? 96 : -48);
-    sketch.paint(painter, &plain, nullptr);
+    placeholder.paint(painter, &default_option, nullptr);
   }
   painter->restore();
 }
 
-// ---- Changing --------------------------------------------------------------------------------
+// ---- Editing ---------------------------------------------------------------------------------
 
 void CanvasView::remove_selected() {
   if (read_only_) return;
-  const std::vector<std::string> names = selected();
+  const std::vector<std::string> names = selected_names();
   if (names.empty()) return;
-  const QString what = names.size() == 1 ? tr("Delete %1").arg(plain_name(names[0]))
-                                         : tr("Delete %1 things").arg(names.size());
-  document_.change(what, [&](DocumentEdit& edit) { return remove(edit, names); });
+  const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
+                                                : tr("Delete %1 things").arg(names.size());
+  document_.apply_edit(description,
+                       [&](DocumentEdit& edit) { return remove_elements(edit, names); });
 }
 
 std::map<std::string, Position> CanvasView::positions_of_selected() const {
-  std::map<std::string, Position> at;
+  std::map<std::string, Position> positions;
   for (const ComponentItem* item : scene_.selected_components()) {
-    at[utf8(item->name())] = {item->pos().x(), item->pos().y()};
+    positions[to_utf8(item->name())] = {item->pos().x(), item->pos().y()};
   }
-  return at;
+  return positions;
 }
 
 void CanvasView::copy_selected() {
   const DocumentEdit edit(document_.text());
-  const std::string text = copied(edit, selected(), positions_of_selected());
-  if (!text.empty()) QGuiApplication::clipboard()->setText(QString::fromStdString(text));
+  const std::string yaml = copy_to_yaml(edit, selected_names(), positions_of_selected());
+  if (!yaml.empty()) QGuiApplication::clipboard()->setText(QString::fromStdString(yaml));
 }
 
 void CanvasView::cut_selected() {
   if (read_only_) return;
   copy_selected();
-  // What was copied goes; an area is not copied, and stays without its members.
+  // Remove only the components: groups and domains are not copied, so they stay.
   std::vector<std::string> names;
   for (const ComponentItem* item : scene_.selected_components())
-    names.push_back(utf8(item->name()));
+    names.push_back(to_utf8(item->name()));
   if (names.empty()) return;
-  document_.change(tr("Cut"), [&](DocumentEdit& edit) { return remove(edit, names); });
+  document_.apply_edit(tr("Cut"), [&](DocumentEdit& edit) { return remove_elements(edit, names); });
 }
 
 void CanvasView::paste() {
   if (read_only_) return;
-  const std::string text = utf8(QGuiApplication::clipboard()->text());
-  if (DocumentEdit(text).find({"components"}) == nullptr) return;  // no parts were copied
+  const std::string yaml = to_utf8(QGuiApplication::clipboard()->text());
+  if (DocumentEdit(yaml).find({"components"}) == nullptr) return;  // no components on the clipboard
   std::vector<std::string> names;
-  add_parts(tr("Paste"), [&](DocumentEdit& edit) {
-    names = nines::paste(edit, text);
+  add_components(tr("Paste"), [&](DocumentEdit& edit) {
+    names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
   QStringList pasted;
@@ -137,109 +138,122 @@ void CanvasView::paste() {
 
 void CanvasView::duplicate_selected() {
   if (read_only_) return;
-  const DocumentEdit before(document_.text());
-  const std::string text = copied(before, selected(), positions_of_selected());
-  if (text.empty()) return;  // no part is selected
+  const DocumentEdit source(document_.text());
+  const std::string yaml = copy_to_yaml(source, selected_names(), positions_of_selected());
+  if (yaml.empty()) return;  // no component is selected
   std::vector<std::string> names;
-  add_parts(tr("Duplicate"), [&](DocumentEdit& edit) {
-    names = nines::paste(edit, text);
+  add_components(tr("Duplicate"), [&](DocumentEdit& edit) {
+    names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
-  QStringList copies;
-  for (const std::string& name : names) copies << QString::fromStdString(name);
-  if (!copies.isEmpty()) scene_.select(copies);
+  QStringList duplicates;
+  for (const std::string& name : names) duplicates << QString::fromStdString(name);
+  if (!duplicates.isEmpty()) scene_.select(duplicates);
 }
 
-void CanvasView::select_everything() {
+void CanvasView::select_all() {
   QStringList names;
   for (const auto& [name, item] : scene_.components()) names << name;
   scene_.select(names);
 }
 
-/// Of what was laid out, where it stands. It is written with any other position: else it would
-/// move.
-std::map<std::string, Position> CanvasView::laid_out() const {
-  std::map<std::string, Position> at;
-  if (scene_.is_table()) return at;
-  const std::map<std::string, Position> known = written_positions(document_.loaded().root);
+/// Returns the positions of components that have no `layout` entry. They must be saved along with
+/// any other position, or they would move on the next redraw.
+std::map<std::string, Position> CanvasView::auto_placed_positions() const {
+  std::map<std::string, Position> positions;
+  if (scene_.is_table_layout()) return positions;
+  const std::map<std::string, Position> explicit_positions =
+      read_layout_positions(document_.loaded().root);
   for (const auto& [name, item] : scene_.components()) {
-    if (known.count(utf8(name)) == 0) at[utf8(name)] = {item->pos().x(), item->pos().y()};
+    if (explicit_positions.count(to_utf8(name)) == 0)
+      positions[to_utf8(name)] = {item->pos().x(), item->pos().y()};
   }
-  return at;
+  return positions;
 }
 
-bool CanvasView::add_parts(const QString& what, const std::function<bool(DocumentEdit&)>& add) {
-  return document_.change(what,
-                          [&](DocumentEdit& edit) { return place(edit, laid_out()) && add(edit); });
+bool CanvasView::add_components(const QString& description,
+                                const std::function<bool(DocumentEdit&)>& add_to_document) {
+  return document_.apply_edit(description, [&](DocumentEdit& edit) {
+    return set_positions(edit, auto_placed_positions()) && add_to_document(edit);
+  });
 }
 
-/// Writes where the items stand now, of those that were moved.
-void CanvasView::keep_positions(const QString& what, const QString& merge) {
-  std::map<std::string, Position> at;
+/// Writes the positions of all moved items to `layout`, as one undo command.
+void CanvasView::save_moved_positions(const QString& description, const QString& merge_key) {
+  std::map<std::string, Position> positions;
   for (const auto& [name, item] : scene_.components()) {
-    const auto known = document_.positions().find(utf8(name));
-    const Position now{std::round(item->pos().x()), std::round(item->pos().y())};
-    if (known == document_.positions().end() || known->second == now) continue;
-    at[utf8(name)] = now;
+    const auto stored = document_.positions().find(to_utf8(name));
+    const Position current{std::round(item->pos().x()), std::round(item->pos().y())};
+    if (stored == document_.positions().end() || stored->second == current) continue;
+    positions[to_utf8(name)] = current;
   }
-  if (at.empty()) return;
-  at.merge(laid_out());
-  document_.change(
-      what, [&](DocumentEdit& edit) { return place(edit, at); }, merge);
+  if (positions.empty()) return;
+  positions.merge(auto_placed_positions());
+  document_.apply_edit(
+      description, [&](DocumentEdit& edit) { return set_positions(edit, positions); }, merge_key);
 }
 
-void CanvasView::align(Edge edge) {
+void CanvasView::align(Alignment alignment) {
   if (read_only_) return;
-  if (scene_.is_table()) {
-    Q_EMIT say(tr("A table aligns its parts by itself. Draw, Place parts freely ends that."));
+  if (scene_.is_table_layout()) {
+    Q_EMIT status_message(
+        tr("A table aligns its parts by itself. Draw, Place parts freely ends that."));
     return;
   }
   const std::vector<ComponentItem*> items = scene_.selected_components();
   if (items.size() < 2) return;
-  const bool across = edge == Edge::left || edge == Edge::right || edge == Edge::column;
-  const auto value = [&](const ComponentItem* i) { return across ? i->pos().x() : i->pos().y(); };
-  double to = value(items[0]);
+  const bool aligns_x = alignment == Alignment::left || alignment == Alignment::right ||
+                        alignment == Alignment::column;
+  const auto aligned_coordinate = [&](const ComponentItem* i) {
+    return aligns_x ? i->pos().x() : i->pos().y();
+  };
+  double target = aligned_coordinate(items[0]);
   double sum = 0.0;
   for (const ComponentItem* item : items) {
-    sum += value(item);
-    if (edge == Edge::left || edge == Edge::top) to = std::min(to, value(item));
-    if (edge == Edge::right || edge == Edge::bottom) to = std::max(to, value(item));
+    sum += aligned_coordinate(item);
+    if (alignment == Alignment::left || alignment == Alignment::top)
+      target = std::min(target, aligned_coordinate(item));
+    if (alignment == Alignment::right || alignment == Alignment::bottom)
+      target = std::max(target, aligned_coordinate(item));
   }
-  if (edge == Edge::row || edge == Edge::column) {
-    // In one line, at equal distances.
-    to = std::round(sum / static_cast<double>(items.size()) / kStep) * kStep;
-    std::vector<ComponentItem*> order = items;
-    const auto along = [&](const ComponentItem* i) { return across ? i->pos().y() : i->pos().x(); };
-    std::sort(order.begin(), order.end(),
-              [&](const auto* a, const auto* b) { return along(a) < along(b); });
-    const double first = along(order.front());
-    const double least = across ? kCardHeight + 50 : kCardWidth + 20;
-    const double by =
-        std::max(least, (along(order.back()) - first) / static_cast<double>(order.size() - 1));
-    for (std::size_t i = 0; i < order.size(); ++i) {
-      const double at = first + by * static_cast<double>(i);
-      order[i]->setPos(across ? QPointF(order[i]->pos().x(), at)
-                              : QPointF(at, order[i]->pos().y()));
+  if (alignment == Alignment::row || alignment == Alignment::column) {
+    // Put the items on their mean line, evenly spaced.
+    target = std::round(sum / static_cast<double>(items.size()) / kGridStep) * kGridStep;
+    std::vector<ComponentItem*> sorted = items;
+    const auto spread_coordinate = [&](const ComponentItem* i) {
+      return aligns_x ? i->pos().y() : i->pos().x();
+    };
+    std::sort(sorted.begin(), sorted.end(), [&](const auto* a, const auto* b) {
+      return spread_coordinate(a) < spread_coordinate(b);
+    });
+    const double first = spread_coordinate(sorted.front());
+    const double min_spacing = aligns_x ? kCardHeight + 50 : kMinCardWidth + 20;
+    const double spacing = std::max(min_spacing, (spread_coordinate(sorted.back()) - first) /
+                                                     static_cast<double>(sorted.size() - 1));
+    for (std::size_t i = 0; i < sorted.size(); ++i) {
+      const double coordinate = first + spacing * static_cast<double>(i);
+      sorted[i]->setPos(aligns_x ? QPointF(sorted[i]->pos().x(), coordinate)
+                                 : QPointF(coordinate, sorted[i]->pos().y()));
     }
   }
   for (ComponentItem* item : items) {
-    item->setPos(across ? QPointF(to, item->pos().y()) : QPointF(item->pos().x(), to));
+    item->setPos(aligns_x ? QPointF(target, item->pos().y()) : QPointF(item->pos().x(), target));
   }
-  keep_positions(tr("Align"));
+  save_moved_positions(tr("Align"));
 }
 
-void CanvasView::lay_out() {
+void CanvasView::switch_to_table_layout() {
   if (read_only_) return;
-  document_.change(tr("Lay out"), [](DocumentEdit& edit) {
+  document_.apply_edit(tr("Lay out"), [](DocumentEdit& edit) {
     return edit.find({"layout"}) == nullptr || edit.erase({"layout"});
   });
   fit();
 }
 
-void CanvasView::place_freely() {
-  if (read_only_ || !scene_.is_table()) return;
-  document_.change(tr("Place parts freely"), [&](DocumentEdit& edit) {
-    return place(edit, positions_in_table(document_.shown()));
+void CanvasView::switch_to_free_layout() {
+  if (read_only_ || !scene_.is_table_layout()) return;
+  document_.apply_edit(tr("Place parts freely"), [&](DocumentEdit& edit) {
+    return set_positions(edit, positions_from_table(document_.displayed_topology()));
   });
   fit();
 }
@@ -248,53 +262,53 @@ void CanvasView::group_selected(const QString& policy) {
   if (read_only_) return;
   std::vector<std::string> members;
   for (const ComponentItem* item : scene_.selected_components()) {
-    if (item->kind() != "client") members.push_back(utf8(item->name()));
+    if (item->kind() != "client") members.push_back(to_utf8(item->name()));
   }
   if (members.empty()) {
-    Q_EMIT say(tr("Select the members of the group first."));
+    Q_EMIT status_message(tr("Select the members of the group first."));
     return;
   }
   std::string stem = members[0].substr(0, members[0].find_last_not_of("-0123456789") + 1);
   std::string name = stem;
-  if (name.empty() || written_at(document_.loaded().root, name)) {
-    name = free_name(document_.loaded().root, stem.empty() ? "group" : stem + "-group");
+  if (name.empty() || locate_entry(document_.loaded().root, name)) {
+    name = unused_name(document_.loaded().root, stem.empty() ? "group" : stem + "-group");
   }
-  document_.change(tr("Group %1").arg(QString::fromStdString(name)), [&](DocumentEdit& edit) {
-    return add_group(edit, name, utf8(policy), members);
+  document_.apply_edit(tr("Group %1").arg(QString::fromStdString(name)), [&](DocumentEdit& edit) {
+    return add_group(edit, name, to_utf8(policy), members);
   });
   scene_.select({QString::fromStdString(name)});
 }
 
-void CanvasView::edit_name(const QString& name) {
+void CanvasView::edit_name_inline(const QString& name) {
   const ComponentItem* const item = scene_.component(name);
   const auto area = scene_.areas().find(name);
   if (read_only_ || (item == nullptr && area == scene_.areas().end())) {
-    Q_EMIT rename_asked(name);
+    Q_EMIT rename_requested(name);
     return;
   }
-  delete name_field_;
+  delete name_editor_;
   const QRectF box =
       item != nullptr ? item->box().translated(item->pos()) : area->second->title_box();
-  QString plain = name;
-  plain.remove("domain:");
-  name_field_ = new QLineEdit(plain, viewport());
-  name_field_->setObjectName("name");
-  name_field_->setAccessibleName(tr("Name"));
-  name_field_->setAlignment(Qt::AlignCenter);
-  name_field_->resize(std::max(scaled(120), name_field_->sizeHint().width() / 2),
-                      name_field_->sizeHint().height());
-  name_field_->move(mapFromScene(box.center()) - name_field_->rect().center());
-  name_field_->selectAll();
-  name_field_->show();
-  name_field_->setFocus();
-  // Later: the field is gone then, and the drawing another.
-  connect(name_field_, &QLineEdit::editingFinished, this, [this, name, field = name_field_] {
-    if (field != name_field_) return;
-    name_field_ = nullptr;
+  QString bare_name = name;
+  bare_name.remove("domain:");
+  name_editor_ = new QLineEdit(bare_name, viewport());
+  name_editor_->setObjectName("name");
+  name_editor_->setAccessibleName(tr("Name"));
+  name_editor_->setAlignment(Qt::AlignCenter);
+  name_editor_->resize(std::max(scaled_px(120), name_editor_->sizeHint().width() / 2),
+                       name_editor_->sizeHint().height());
+  name_editor_->move(mapFromScene(box.center()) - name_editor_->rect().center());
+  name_editor_->selectAll();
+  name_editor_->show();
+  name_editor_->setFocus();
+  // Destroy the editor later and signal last, because renaming rebuilds the diagram.
+  connect(name_editor_, &QLineEdit::editingFinished, this, [this, name, field = name_editor_] {
+    if (field != name_editor_) return;
+    name_editor_ = nullptr;
     field->deleteLater();
-    const QString by = field->text().trimmed();
+    const QString new_name = field->text().trimmed();
     setFocus();
-    if (!by.isEmpty()) Q_EMIT renamed(name, by);
+    if (!new_name.isEmpty()) Q_EMIT name_edited(name, new_name);
   });
 }
 
@@ -310,23 +324,23 @@ ComponentItem* CanvasView::component_at(QPoint position) const {
 void CanvasView::keyPressEvent(QKeyEvent* event) {
   const auto nudge = [&](double x, double y) {
     const std::vector<ComponentItem*> items = scene_.selected_components();
-    if (items.empty() || read_only_ || scene_.is_table()) return false;
+    if (items.empty() || read_only_ || scene_.is_table_layout()) return false;
     for (ComponentItem* item : items) item->moveBy(x, y);
-    keep_positions(tr("Move"), "nudge");
+    save_moved_positions(tr("Move"), "nudge");
     return true;
   };
   switch (event->key()) {
     case Qt::Key_Left:
-      if (nudge(-kStep, 0)) return;
+      if (nudge(-kGridStep, 0)) return;
       break;
     case Qt::Key_Right:
-      if (nudge(kStep, 0)) return;
+      if (nudge(kGridStep, 0)) return;
       break;
     case Qt::Key_Up:
-      if (nudge(0, -kStep)) return;
+      if (nudge(0, -kGridStep)) return;
       break;
     case Qt::Key_Down:
-      if (nudge(0, kStep)) return;
+      if (nudge(0, kGridStep)) return;
       break;
     case Qt::Key_Escape:
       set_tool(Tool::select);
@@ -337,7 +351,7 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
       break;
     case Qt::Key_F2:
       if (!read_only_ && scene_.selected_names().size() == 1) {
-        edit_name(scene_.selected_names().front());
+        edit_name_inline(scene_.selected_names().front());
         return;
       }
       break;
@@ -348,28 +362,29 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
 }
 
 void CanvasView::mousePressEvent(QMouseEvent* event) {
-  if (pans(*event)) return DiagramView::mousePressEvent(event);
-  pressed_at_ = event->pos();
+  if (starts_pan(*event)) return DiagramView::mousePressEvent(event);
+  press_pos_ = event->pos();
   if (tool_ != Tool::select && event->button() == Qt::LeftButton && !read_only_) {
     begin_link(event->pos());
     return;
   }
-  const bool plain = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
-  if (plain && !read_only_ && is_border(event->pos())) {
-    // Selected by a click; by a drag a link begins here.
+  const bool is_plain_click =
+      event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
+  if (is_plain_click && !read_only_ && is_link_handle_at(event->pos())) {
+    // On a border, a click selects the item and a drag starts a link.
     scene_.clearSelection();
     if (QGraphicsItem* item = itemAt(event->pos())) item->setSelected(true);
     begin_link(event->pos());
     return;
   }
-  before_drag_.clear();
-  for (const auto& [name, item] : scene_.components()) before_drag_[name] = item->pos();
+  positions_before_drag_.clear();
+  for (const auto& [name, item] : scene_.components()) positions_before_drag_[name] = item->pos();
   DiagramView::mousePressEvent(event);
 }
 
 void CanvasView::mouseMoveEvent(QMouseEvent* event) {
-  if (rubber_ != nullptr) {
-    rubber_->setLine(QLineF(rubber_->line().p1(), mapToScene(event->pos())));
+  if (link_preview_ != nullptr) {
+    link_preview_->setLine(QLineF(link_preview_->line().p1(), mapToScene(event->pos())));
     return;
   }
   DiagramView::mouseMoveEvent(event);
@@ -377,41 +392,43 @@ void CanvasView::mouseMoveEvent(QMouseEvent* event) {
 
 void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   if (is_panning()) return DiagramView::mouseReleaseEvent(event);
-  const bool still = (event->pos() - pressed_at_).manhattanLength() < 4;
-  if (rubber_ != nullptr) {
+  const bool is_click = (event->pos() - press_pos_).manhattanLength() < 4;
+  if (link_preview_ != nullptr) {
     end_link(event->pos());
-    if (still) toggle_at(event->pos());
+    if (is_click) toggle_expanded_at(event->pos());
     return;
   }
   const auto* const dragged = qgraphicsitem_cast<ComponentItem*>(scene_.mouseGrabberItem());
   QGraphicsView::mouseReleaseEvent(event);  // NOLINT(bugprone-parent-virtual-call)
   if (event->button() != Qt::LeftButton) return;
-  if (still && event->modifiers() == Qt::NoModifier && toggle_at(event->pos())) return;
+  if (is_click && event->modifiers() == Qt::NoModifier && toggle_expanded_at(event->pos())) return;
   if (read_only_) {
-    // A click asks what to do with it.
-    const QString name = name_of(itemAt(event->pos()));
-    if (still && !name.isEmpty()) Q_EMIT clicked_to_look(name, event->globalPosition().toPoint());
+    // In playback a left click opens the context menu.
+    const QString name = item_name(itemAt(event->pos()));
+    if (is_click && !name.isEmpty())
+      Q_EMIT context_menu_requested(name, event->globalPosition().toPoint());
     return;
   }
-  if (scene_.is_table()) {
-    if (dragged != nullptr) settle_in_table(*dragged, before_drag_[dragged->name()]);
+  if (scene_.is_table_layout()) {
+    if (dragged != nullptr) drop_in_table(*dragged, positions_before_drag_[dragged->name()]);
     return;
   }
   bool moved = false;
   for (ComponentItem* item : scene_.selected_components()) {
-    const auto before = before_drag_.find(item->name());
-    if (before == before_drag_.end() || before->second == item->pos()) continue;
+    const auto old_position = positions_before_drag_.find(item->name());
+    if (old_position == positions_before_drag_.end() || old_position->second == item->pos())
+      continue;
     moved = true;
-    item->setPos(std::round(item->pos().x() / kStep) * kStep,
-                 std::round(item->pos().y() / kStep) * kStep);
+    item->setPos(std::round(item->pos().x() / kGridStep) * kGridStep,
+                 std::round(item->pos().y() / kGridStep) * kGridStep);
   }
-  before_drag_.clear();
-  if (moved) keep_positions(tr("Move"));
+  positions_before_drag_.clear();
+  if (moved) save_moved_positions(tr("Move"));
 }
 
 void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
   const QStringList names = scene_.selected_names();
-  !read_only_&& names.size() == 1 ? edit_name(names.front())
+  !read_only_&& names.size() == 1 ? edit_name_inline(names.front())
                                   : DiagramView::mouseDoubleClickEvent(event);
 }
 
@@ -421,11 +438,11 @@ void CanvasView::contextMenuEvent(QContextMenuEvent* event) {
     scene_.clearSelection();
     item->setSelected(true);
   }
-  Q_EMIT clicked_to_look(name_of(item), event->globalPos());
+  Q_EMIT context_menu_requested(item_name(item), event->globalPos());
 }
 
 void CanvasView::dragEnterEvent(QDragEnterEvent* event) {
-  if (event->mimeData()->hasFormat(kMime) && !read_only_) {
+  if (event->mimeData()->hasFormat(kMimeType) && !read_only_) {
     event->acceptProposedAction();
   } else {
     event->ignore();
@@ -433,15 +450,15 @@ void CanvasView::dragEnterEvent(QDragEnterEvent* event) {
 }
 
 void CanvasView::dragMoveEvent(QDragMoveEvent* event) {
-  if (event->mimeData()->hasFormat(kMime)) event->acceptProposedAction();
+  if (event->mimeData()->hasFormat(kMimeType)) event->acceptProposedAction();
 }
 
 void CanvasView::dropEvent(QDropEvent* event) {
-  if (!event->mimeData()->hasFormat(kMime) || read_only_) return;
-  const QString kind = QString::fromUtf8(event->mimeData()->data(kMime));
+  if (!event->mimeData()->hasFormat(kMimeType) || read_only_) return;
+  const QString kind = QString::fromUtf8(event->mimeData()->data(kMimeType));
   event->acceptProposedAction();
-  if (!scene_.is_table()) keep_view();
-  add(kind, mapToScene(event->position().toPoint()));
+  if (!scene_.is_table_layout()) stop_auto_fit();
+  add_from_palette(kind, mapToScene(event->position().toPoint()));
   setFocus();
 }
 

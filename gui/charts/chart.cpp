@@ -10,50 +10,49 @@
 namespace nines::gui {
 namespace {
 
-std::string at(const Axis& axis, double value) {
+/// Returns the category at `value` if the axis has categories, otherwise `value` itself.
+Json coordinate_cell(const ChartAxis& axis, double value) {
   const auto i = static_cast<std::size_t>(std::max(0.0, value));
-  return i < axis.categories.size() ? csv_text(axis.categories[i]) : csv_cell(value);
+  return i < axis.categories.size() ? Json(axis.categories[i]) : Json(value);
 }
 
 }  // namespace
 
 bool Chart::empty() const {
-  const auto no_points = [](const Line& line) { return line.points.empty(); };
-  const auto no_bars = [](const Bars& b) { return b.bars.empty(); };
-  const auto no_dots = [](const Dots& d) { return d.dots.empty(); };
+  const auto no_points = [](const LineSeries& line) { return line.points.empty(); };
+  const auto no_bars = [](const BarSeries& b) { return b.bars.empty(); };
+  const auto no_dots = [](const DotSeries& d) { return d.dots.empty(); };
   return std::all_of(lines.begin(), lines.end(), no_points) &&
-         std::all_of(bars.begin(), bars.end(), no_bars) &&
-         std::all_of(dots.begin(), dots.end(), no_dots);
+         std::all_of(bar_series.begin(), bar_series.end(), no_bars) &&
+         std::all_of(dot_series.begin(), dot_series.end(), no_dots);
 }
 
-std::string csv_of(const Chart& chart) {
-  std::string out = "series,x,y,low,high\r\n";
-  for (const Line& line : chart.lines) {
-    for (const Line::Point& p : line.points) {
-      out += fmt::format("{},{},{},,\r\n", csv_text(line.name), at(chart.x, p.x), at(chart.y, p.y));
+std::string format_chart_csv(const Chart& chart) {
+  std::string out = format_csv_line({"series", "x", "y", "low", "high"});
+  for (const LineSeries& line : chart.lines) {
+    for (const LineSeries::Point& p : line.points) {
+      out += format_csv_line({line.name, coordinate_cell(chart.x, p.x),
+                              coordinate_cell(chart.y, p.y), nullptr, nullptr});
     }
   }
-  for (const Band& band : chart.bands) {
-    for (const Band::Slice& s : band.slices) {
+  for (const BandSeries& band : chart.bands) {
+    for (const BandSeries::Slice& s : band.slices)
+      out += format_csv_line({"interval", s.x, nullptr, s.low, s.high});
+  }
+  for (const BarSeries& bars : chart.bar_series) {
+    for (const BarSeries::Bar& bar : bars.bars) {
+      const ChartAxis& base_axis = bars.is_horizontal ? chart.y : chart.x;
+      const Json x =
+          base_axis.categories.empty()
+              ? Json(fmt::format("{}..{}", format_csv_number(bar.from), format_csv_number(bar.to)))
+              : coordinate_cell(base_axis, 0.5 * (bar.from + bar.to));
       out +=
-          fmt::format("interval,{},,{},{}\r\n", csv_cell(s.x), csv_cell(s.low), csv_cell(s.high));
+          format_csv_line({bars.name, x, bar.value, bar.low.value_or(NAN), bar.high.value_or(NAN)});
     }
   }
-  for (const Bars& bars : chart.bars) {
-    for (const Bars::Bar& bar : bars.bars) {
-      const Axis& along = bars.lying ? chart.y : chart.x;
-      const std::string x = along.categories.empty()
-                                ? fmt::format("{}..{}", csv_cell(bar.from), csv_cell(bar.to))
-                                : at(along, 0.5 * (bar.from + bar.to));
-      out += fmt::format("{},{},{},{},{}\r\n", csv_text(bars.name), x, csv_cell(bar.height),
-                         bar.low ? csv_cell(*bar.low) : "", bar.high ? csv_cell(*bar.high) : "");
-    }
-  }
-  for (const Dots& dots : chart.dots) {
-    for (const Dots::Dot& d : dots.dots) {
-      out += fmt::format("{},{},{},{},{}\r\n", csv_text(dots.name), at(chart.y, d.y),
-                         csv_cell(d.value), csv_cell(d.low), csv_cell(d.high));
-    }
+  for (const DotSeries& dots : chart.dot_series) {
+    for (const DotSeries::Dot& d : dots.dots)
+      out += format_csv_line({dots.name, coordinate_cell(chart.y, d.y), d.value, d.low, d.high});
   }
   return out;
 }

@@ -1,4 +1,7 @@
-// Chart: what a figure shows, as plain data. Whoever draws it decides about colours and pixels.
+// A chart as plain data, without concrete colours or pixel positions.
+//
+// In this folder, result_charts.hpp and study_charts.hpp build charts from results, and
+// chart_view.hpp draws them on screen and into files.
 #pragma once
 
 #include <optional>
@@ -9,30 +12,30 @@
 
 namespace nines::gui {
 
-struct Axis {
+struct ChartAxis {
   std::string title;
-  Quantity quantity = Quantity::number;
-  bool logarithmic = false;
-  std::optional<double> low;  ///< none: as the data ask
-  std::optional<double> high;
-  std::vector<std::string> categories;  ///< instead of numbers, at 0, 1, 2 …
+  DisplayUnit unit = DisplayUnit::number;
+  bool is_logarithmic = false;
+  std::optional<double> min;  ///< nullopt: fit the axis to the data
+  std::optional<double> max;
+  std::vector<std::string> categories;  ///< if not empty, labels for the positions 0, 1, 2, …
 };
 
-struct Line {
+struct LineSeries {
   std::string name;
-  Role role = Role::first;
+  SeriesColor color = SeriesColor::first;
   struct Point {
     double x = 0.0;
     double y = 0.0;
   };
   std::vector<Point> points;
-  bool dashed = false;
-  bool stepped = false;  ///< it keeps its value until the next point
+  bool is_dashed = false;
+  bool is_stepped = false;  ///< holds each value until the next point
 };
 
-/// The space between two lines: an interval.
-struct Band {
-  Role role = Role::first;
+/// A shaded area between a lower and an upper curve, such as a confidence interval.
+struct BandSeries {
+  SeriesColor color = SeriesColor::first;
   struct Slice {
     double x = 0.0;
     double low = 0.0;
@@ -41,26 +44,25 @@ struct Band {
   std::vector<Slice> slices;
 };
 
-/// Bars from one x to another, heights from 0; or lying, from one y to another.
-struct Bars {
+/// Bars that extend from 0 to `value` and span [`from`, `to`] on the x axis (y if horizontal).
+struct BarSeries {
   std::string name;
-  Role role = Role::first;
-  bool lying = false;
+  SeriesColor color = SeriesColor::first;
+  bool is_horizontal = false;
   struct Bar {
     double from = 0.0;
     double to = 0.0;
-    double height = 0.0;
-    std::optional<double> low;  ///< its interval
+    double value = 0.0;
+    std::optional<double> low;  ///< `low` and `high` are the ends of the error bar, if any
     std::optional<double> high;
   };
   std::vector<Bar> bars;
 };
 
-/// Values with intervals, one under the other: at y = 0, 1, 2 … of an axis of categories, or at any
-/// height.
-struct Dots {
+/// Dots at (`value`, `y`) with horizontal error bars. `y` is a category index or a plain value.
+struct DotSeries {
   std::string name;
-  Role role = Role::first;
+  SeriesColor color = SeriesColor::first;
   struct Dot {
     double y = 0.0;
     double value = 0.0;
@@ -70,30 +72,30 @@ struct Dots {
   std::vector<Dot> dots;
 };
 
-/// A line across the plot: an objective, no difference.
-struct Rule {
+/// A dashed line across the plot that marks a value, such as an objective or zero.
+struct ReferenceLine {
   std::string name;
-  double at = 0.0;
-  bool vertical = false;
-  Role role = Role::muted;
+  double position = 0.0;
+  bool is_vertical = false;
+  SeriesColor color = SeriesColor::muted;
 };
 
 struct Chart {
-  std::string key;  ///< of its file: "downtime"
+  std::string file_stem;  ///< default file name without extension: "downtime"
   std::string title;
-  std::string note;  ///< below the title: what it says, or why there is nothing to see
-  Axis x;
-  Axis y;
-  std::vector<Band> bands;
-  std::vector<Bars> bars;
-  std::vector<Line> lines;
-  std::vector<Dots> dots;
-  std::vector<Rule> rules;
-  bool with_legend = true;  ///< where there is more than one name
+  std::string subtitle;  ///< a summary, or the reason why the chart is empty
+  ChartAxis x;
+  ChartAxis y;
+  std::vector<BandSeries> bands;
+  std::vector<BarSeries> bar_series;
+  std::vector<LineSeries> lines;
+  std::vector<DotSeries> dot_series;
+  std::vector<ReferenceLine> reference_lines;
+  bool show_legend = true;  ///< applies only if more than one series has a name
   bool empty() const;
 };
 
-/// The data as CSV (RFC 4180): series,x,y,low,high.
-std::string csv_of(const Chart& chart);
+/// Returns the chart's data as CSV (RFC 4180) with the columns series, x, y, low and high.
+std::string format_chart_csv(const Chart& chart);
 
 }  // namespace nines::gui

@@ -7,31 +7,31 @@ ChartGrid::ChartGrid() {
   setFrameShape(QFrame::NoFrame);
   setWidget(new QWidget);
   grid_ = new QGridLayout(widget());
-  grid_->setContentsMargins(2 * kSpace, 0, 2 * kSpace, 0);
+  grid_->setContentsMargins(2 * kSpacing, 0, 2 * kSpacing, 0);
 }
 
 void ChartGrid::show_charts(const std::vector<Chart>& charts) {
   while (views_.size() < charts.size()) views_.push_back(new ChartView);
   for (std::size_t i = 0; i < charts.size(); ++i) views_[i]->show_chart(charts[i]);
-  shown_ = static_cast<int>(charts.size());
-  place();
+  visible_count_ = static_cast<int>(charts.size());
+  arrange_views();
 }
 
 void ChartGrid::resizeEvent(QResizeEvent* event) {
   QScrollArea::resizeEvent(event);
-  place();
+  arrange_views();
 }
 
-/// The last of an odd number is as wide as two.
-void ChartGrid::place() {
-  const int columns = width() < scaled(900) ? 1 : 2;
+/// Places the views in the grid. A chart that is alone in the last row spans all columns.
+void ChartGrid::arrange_views() {
+  const int columns = width() < scaled_px(900) ? 1 : 2;
   for (int i = 0; i < static_cast<int>(views_.size()); ++i) {
     ChartView* const view = views_[static_cast<std::size_t>(i)];
-    const bool left_over = i == shown_ - 1 && i % columns == 0;
-    const auto rows = static_cast<int>(view->chart_shown().y.categories.size());
-    view->setMinimumHeight(scaled(std::max(260, 150 + 24 * rows)));
-    grid_->addWidget(view, i / columns, i % columns, 1, left_over ? columns : 1);
-    view->setVisible(i < shown_);
+    const bool is_alone_in_row = i == visible_count_ - 1 && i % columns == 0;
+    const auto category_count = static_cast<int>(view->chart_data().y.categories.size());
+    view->setMinimumHeight(scaled_px(std::max(260, 150 + 24 * category_count)));
+    grid_->addWidget(view, i / columns, i % columns, 1, is_alone_in_row ? columns : 1);
+    view->setVisible(i < visible_count_);
   }
 }
 

@@ -1,10 +1,10 @@
-// Charts one below the other, in two columns where the window is wide.
+// A scrollable grid of charts: one column, or two if the widget is wide enough.
 #pragma once
 
 #include <QGridLayout>
 #include <QScrollArea>
 
-#include "gui/charts/draw.hpp"
+#include "gui/charts/chart_view.hpp"
 
 namespace nines::gui {
 
@@ -17,11 +17,11 @@ class ChartGrid final : public QScrollArea {
   void resizeEvent(QResizeEvent* event) override;
 
  private:
-  void place();
+  void arrange_views();
 
   QGridLayout* grid_;
   std::vector<ChartView*> views_;
-  int shown_ = 0;
+  int visible_count_ = 0;
 };
 
 }  // namespace nines::gui

@@ -10,290 +10,296 @@
 #include <QVBoxLayout>
 
 #include "engine/base/cores.hpp"
-#include "gui/compare/compare_poster.hpp"
-#include "gui/results/figures_table.hpp"
+#include "gui/compare/comparison_summary.hpp"
+#include "gui/results/estimates_table.hpp"
 #include "gui/style/flow_layout.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::gui {
 namespace {
 
-QString shown(Compared measure, double value) {
-  return measure == Compared::unavailability ? duration(value * kYear_s) : number(value);
+QString format_measure(ComparedMeasure measure, double value) {
+  return measure == ComparedMeasure::unavailability ? format_duration(value * kYear_s)
+                                                    : format_number(value);
 }
 
 }  // namespace
 
 ComparePage::ComparePage(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
-  poster_ = new PosterView("comparison");
-  list_ = make_table("designs", 3);
-  list_->setSelectionMode(QAbstractItemView::SingleSelection);
-  table_ = make_table("differences", 7);
-  charts_ = new ChartGrid;
-  auto* figures = new QWidget;
-  auto* tables = new QVBoxLayout(figures);
-  tables->setContentsMargins(4 * kSpace, 0, 0, 0);
-  tables->addWidget(list_, 1);
-  tables->addWidget(table_, 3);
-  stack_ = new QStackedWidget;
-  for (QWidget* view : std::initializer_list<QWidget*>{poster_, charts_, figures})
-    stack_->addWidget(view);
-  bar_ = make_bar();
-  auto* head = new QVBoxLayout;
-  head->setContentsMargins(4 * kSpace, 2 * kSpace, 4 * kSpace, 0);
-  head->addWidget(bar_);
+  summary_view_ = new PaintedPageView("comparison");
+  designs_table_ = make_table("designs", 3);
+  designs_table_->setSelectionMode(QAbstractItemView::SingleSelection);
+  differences_table_ = make_table("differences", 7);
+  chart_grid_ = new ChartGrid;
+  auto* tables_widget = new QWidget;
+  auto* tables = new QVBoxLayout(tables_widget);
+  tables->setContentsMargins(4 * kSpacing, 0, 0, 0);
+  tables->addWidget(designs_table_, 1);
+  tables->addWidget(differences_table_, 3);
+  view_stack_ = new QStackedWidget;
+  for (QWidget* view : std::initializer_list<QWidget*>{summary_view_, chart_grid_, tables_widget})
+    view_stack_->addWidget(view);
+  toolbar_ = make_toolbar();
+  auto* header = new QVBoxLayout;
+  header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 0);
+  header->addWidget(toolbar_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
-  layout->addLayout(head);
-  layout->addWidget(stack_, 1);
-  texts_.set([this] {
-    poster_->setAccessibleName(tr("Comparison"));
-    list_->setAccessibleName(tr("Designs; the first is compared with the others"));
-    list_->setHorizontalHeaderLabels({tr("design"), tr("nines"), tr("cost a year")});
-    table_->setAccessibleName(tr("Differences"));
-    table_->setHorizontalHeaderLabels({tr("design"), tr("measure"), tr("service"), tr("first"),
-                                       tr("this"), tr("difference"), tr("what that means")});
-    show_designs();
-    show_details();
+  layout->addLayout(header);
+  layout->addWidget(view_stack_, 1);
+  retranslator_.add([this] {
+    summary_view_->setAccessibleName(tr("Comparison"));
+    designs_table_->setAccessibleName(tr("Designs; the first is compared with the others"));
+    designs_table_->setHorizontalHeaderLabels({tr("design"), tr("nines"), tr("cost a year")});
+    differences_table_->setAccessibleName(tr("Differences"));
+    differences_table_->setHorizontalHeaderLabels({tr("design"), tr("measure"), tr("service"),
+                                                   tr("first"), tr("this"), tr("difference"),
+                                                   tr("what that means")});
+    update_design_list();
+    update_details();
   });
-  connect(list_, &QTableWidget::cellChanged, this, [this](int row, int column) {
-    if (column == 0) rename(row, list_->item(row, column)->text().trimmed());
+  connect(designs_table_, &QTableWidget::cellChanged, this, [this](int row, int column) {
+    if (column == 0) rename_design(row, designs_table_->item(row, column)->text().trimmed());
   });
-  connect(&task_, &Task::running_changed, this, [this](bool running) {
-    progress_ = running ? tr("running…") : QString();
-    show_designs();
+  connect(&task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
+    progress_text_ = is_running ? tr("running…") : QString();
+    update_design_list();
   });
-  connect(&task_, &Task::failed, this, &ComparePage::say);
+  connect(&task_, &BackgroundTask::failed, this, &ComparePage::status_message);
 }
 
-QWidget* ComparePage::make_bar() {
-  auto* bar = new QWidget;
-  auto* row = new FlowLayout(kSpace / 2);
-  bar->setLayout(row);
-  for (int view = 0; view < stack_->count(); ++view) {
-    views_.addButton(make_button(ButtonRole::toggle), view);
-    row->addWidget(views_.button(view));
+QWidget* ComparePage::make_toolbar() {
+  auto* toolbar = new QWidget;
+  auto* row = new FlowLayout(kSpacing / 2);
+  toolbar->setLayout(row);
+  for (int view = 0; view < view_stack_->count(); ++view) {
+    view_buttons_.addButton(make_button(ButtonRole::toggle), view);
+    row->addWidget(view_buttons_.button(view));
   }
-  views_.button(0)->setChecked(true);
+  view_buttons_.button(0)->setChecked(true);
   row->add_stretch();
-  constexpr int kFewestCompared = 640;
-  runs_ = new QSpinBox;
-  runs_->setRange(kFewestCompared - 1, 100'000'000);  // the lowest value: as many as it takes
-  runs_->setGroupSeparatorShown(true);
+  constexpr int kMinRuns = 640;
+  runs_box_ = new QSpinBox;
+  runs_box_->setRange(kMinRuns - 1, 100'000'000);  // minimum: as needed
+  runs_box_->setGroupSeparatorShown(true);
   auto* runs_label = new QLabel;
-  runs_label->setBuddy(runs_);
-  QPushButton* const add_one = make_button(ButtonRole::usual, "add-design");
-  QPushButton* const remove_one = make_button(ButtonRole::usual, "remove-design");
-  start_ = make_button(ButtonRole::outline, "compare");
-  for (QWidget* widget :
-       std::initializer_list<QWidget*>{runs_label, runs_, add_one, remove_one, start_})
+  runs_label->setBuddy(runs_box_);
+  QPushButton* const add_button = make_button(ButtonRole::normal, "add-design");
+  QPushButton* const remove_button = make_button(ButtonRole::normal, "remove-design");
+  start_button_ = make_button(ButtonRole::outline, "compare");
+  for (QWidget* widget : std::initializer_list<QWidget*>{runs_label, runs_box_, add_button,
+                                                         remove_button, start_button_})
     row->addWidget(widget);
-  texts_.set([=, this] {
-    views_.button(0)->setText(tr("Summary"));
-    views_.button(1)->setText(tr("Charts"));
-    views_.button(2)->setText(tr("All figures"));
-    add_one->setText(tr("Add a design"));
-    remove_one->setText(tr("Remove"));
+  retranslator_.add([=, this] {
+    view_buttons_.button(0)->setText(tr("Summary"));
+    view_buttons_.button(1)->setText(tr("Charts"));
+    view_buttons_.button(2)->setText(tr("All figures"));
+    add_button->setText(tr("Add a design"));
+    remove_button->setText(tr("Remove"));
     runs_label->setText(tr("Years") + " ");
-    runs_->setSpecialValueText(tr("as needed"));
-    runs_->setAccessibleName(tr("Number of runs"));
+    runs_box_->setSpecialValueText(tr("as needed"));
+    runs_box_->setAccessibleName(tr("Number of runs"));
   });
-  const auto menu_below = [this](const QPushButton* button,
-                                 const std::function<void(QMenu&)>& fill) {
-    connect(button, &QPushButton::clicked, this, [this, button, fill] {
+  const auto attach_menu = [this](const QPushButton* button,
+                                  const std::function<void(QMenu&)>& populate) {
+    connect(button, &QPushButton::clicked, this, [this, button, populate] {
       auto* menu = new QMenu(this);
       menu->setAttribute(Qt::WA_DeleteOnClose);
-      fill(*menu);
+      populate(*menu);
       menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
     });
   };
-  menu_below(add_one, [this](QMenu& menu) {
-    menu.addAction(tr("Add the open one"), this, &ComparePage::add_current);
+  attach_menu(add_button, [this](QMenu& menu) {
+    menu.addAction(tr("Add the open one"), this, &ComparePage::add_open_design);
     menu.addAction(tr("Add a file…"), this, [this] {
       add_and_start(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
                                                   tr("Topologies (*.yaml *.yml *.json)")));
     });
     menu.addAction(tr("Add from the library…"), this, [this] {
       QStringList names;
-      for (const std::string& name : library_names()) names << text(name);
-      bool yes = false;
+      for (const std::string& name : library_names()) names << to_qstring(name);
+      bool accepted = false;
       const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
-                                                 names, 0, false, &yes);
-      if (yes) add_and_start({text(library_path(name.toStdString()))});
+                                                 names, 0, false, &accepted);
+      if (accepted) add_and_start({to_qstring(library_path(name.toStdString()))});
     });
   });
-  menu_below(remove_one, [this](QMenu& menu) {
+  attach_menu(remove_button, [this](QMenu& menu) {
     for (std::size_t i = 0; i < designs_.size(); ++i)
-      menu.addAction(QString(designs_[i].name).replace("&", "&&"), this, [this, i] { remove(i); });
+      menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
+                     [this, i] { remove_design(i); });
     menu.addAction(tr("All designs"), this, &ComparePage::clear);
   });
-  connect(&views_, &QButtonGroup::idClicked, this, [this](int view) {
-    stack_->setCurrentIndex(view);
-    show_details();
+  connect(&view_buttons_, &QButtonGroup::idClicked, this, [this](int view) {
+    view_stack_->setCurrentIndex(view);
+    update_details();
   });
-  connect(start_, &QPushButton::clicked, this, [this] { running() ? task_.cancel() : start(); });
-  return bar;
+  connect(start_button_, &QPushButton::clicked, this,
+          [this] { is_running() ? task_.cancel() : start(); });
+  return toolbar;
 }
 
 void ComparePage::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) {
-    for (Listed& design : designs_) {
-      if (design.words) design.name = design.words();
-      if (ComparedDesign* const known = compared(design)) known->name = utf8(design.name);
+    for (DesignEntry& design : designs_) {
+      if (design.translatable_name) design.name = design.translatable_name();
+      if (ComparedDesign* const result = find_result(design)) result->name = to_utf8(design.name);
     }
-    texts_.again();
+    retranslator_.retranslate();
   }
-  if (event->type() == QEvent::PaletteChange) show_details();
+  if (event->type() == QEvent::PaletteChange) update_details();
   QWidget::changeEvent(event);
 }
 
 void ComparePage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
-  show_poster();
+  update_summary();
 }
 
 void ComparePage::add_and_start(const QStringList& paths) {
-  if (paths.size() == 1 && designs_.empty() && document_.topology()) add_current();
+  if (paths.size() == 1 && designs_.empty() && document_.topology()) add_open_design();
   for (const QString& path : paths) add_file(path);
   if (!paths.isEmpty() && designs_.size() > 1) start();
 }
 
-void ComparePage::what_if(const Words& name, PreparedPtr alternative) {
+void ComparePage::add_what_if(const TranslatableText& name, PreparedTopologyPtr alternative) {
   if (designs_.empty() ||
       designs_.front().topology->input_hash != document_.topology()->input_hash) {
-    // Alternatives to an earlier drawing go; what the user has added stays.
-    std::erase_if(designs_, [](const Listed& design) { return design.is_what_if; });
+    // The open design has changed: drop the old what-if entries, but keep those the user added.
+    std::erase_if(designs_, [](const DesignEntry& design) { return design.is_what_if; });
     comparison_.reset();
-    add_current();
+    add_open_design();
     std::rotate(designs_.begin(), designs_.end() - 1, designs_.end());
     designs_.front().is_what_if = true;
   }
-  add(name(), std::move(alternative));
+  add_design(name(), std::move(alternative));
   designs_.back().is_what_if = true;
-  if (designs_.back().name == name()) designs_.back().words = name;
+  if (designs_.back().name == name()) designs_.back().translatable_name = name;
   start();
 }
 
-void ComparePage::remove(std::size_t design) {
-  designs_.erase(designs_.begin() + static_cast<std::ptrdiff_t>(design));
-  if (design == 0) {  // all differences were from it
+void ComparePage::remove_design(std::size_t index) {
+  designs_.erase(designs_.begin() + static_cast<std::ptrdiff_t>(index));
+  if (index == 0) {  // the baseline is gone, so all differences are invalid
     comparison_.reset();
     task_.cancel();
   }
-  show_designs();
-  show_details();
+  update_design_list();
+  update_details();
 }
 
-void ComparePage::put_aside() {
-  aside_ = designs_;
+void ComparePage::stash_designs() {
+  stashed_designs_ = designs_;
   clear();
 }
 
-void ComparePage::take_back() {
+void ComparePage::restore_designs() {
   clear();
-  designs_ = std::exchange(aside_, {});
-  show_designs();
+  designs_ = std::exchange(stashed_designs_, {});
+  update_design_list();
 }
 
-void ComparePage::show_poster() {
-  std::vector<ShownDesign> designs;
-  for (const Listed& design : designs_)
-    designs.push_back({design.name, {design.topology}, compared(design)});
+void ComparePage::update_summary() {
+  std::vector<DisplayedDesign> designs;
+  for (const DesignEntry& design : designs_)
+    designs.push_back({design.name, {design.topology}, find_result(design)});
   if (designs.empty() && document_.topology())
     designs.push_back({document_.name(), {document_.topology()}});
-  const bool is_known = !designs.empty() && std::ranges::all_of(designs, &ShownDesign::figures);
-  const QString words = running()            ? progress_
-                        : is_known           ? note()
-                        : designs.size() > 1 ? tr("Press Compare.")
-                                             : QString();
-  // The comparison is kept for as long as its figures are shown.
-  poster_->show_poster([designs, words, kept = comparison_](Poster& poster) {
-    compose_comparison(poster, designs, words);
+  const bool has_all_results =
+      !designs.empty() && std::ranges::all_of(designs, &DisplayedDesign::result);
+  const QString note = is_running()         ? progress_text_
+                       : has_all_results    ? comparison_note()
+                       : designs.size() > 1 ? tr("Press Compare.")
+                                            : QString();
+  // `designs` points into the comparison, so the lambda keeps it alive.
+  summary_view_->set_composer([designs, note, keep_alive = comparison_](PaintedPage& page) {
+    compose_comparison(page, designs, note);
   });
 }
 
-void ComparePage::add(const QString& name, PreparedPtr topology) {
-  QString own = name;
+void ComparePage::add_design(const QString& name, PreparedTopologyPtr topology) {
+  QString unique_name = name;
   for (int n = 2; std::any_of(designs_.begin(), designs_.end(),
-                              [&](const Listed& d) { return d.name == own; });
+                              [&](const DesignEntry& d) { return d.name == unique_name; });
        ++n) {
-    own = QStringLiteral("%1 (%2)").arg(name).arg(n);
+    unique_name = QStringLiteral("%1 (%2)").arg(name).arg(n);
   }
-  designs_.push_back({own, std::move(topology), next_++});
-  show_designs();
+  designs_.push_back({unique_name, std::move(topology), next_id_++});
+  update_design_list();
 }
 
-void ComparePage::add_current() {
+void ComparePage::add_open_design() {
   if (!document_.topology()) {
-    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
   QString name = document_.name();
   if (name.endsWith(".yaml")) name.chop(5);
-  add(name, document_.topology());
+  add_design(name, document_.topology());
 }
 
 void ComparePage::add_file(const QString& path) {
   try {
-    Loaded loaded = load_topology_file(path.toStdString());
+    LoadResult loaded = load_topology_file(path.toStdString());
     if (!loaded.topology) {
-      Q_EMIT say(tr("%1 has problems: open it to see them.").arg(path));
+      Q_EMIT status_message(tr("%1 has problems: open it to see them.").arg(path));
       return;
     }
-    const QString name = text(loaded.topology->name);
-    add(name, loaded.topology);
+    const QString name = to_qstring(loaded.topology->name);
+    add_design(name, loaded.topology);
   } catch (const std::exception& error) {
-    Q_EMIT say(told(error.what()));
+    Q_EMIT status_message(translate_message(error.what()));
   }
 }
 
 void ComparePage::clear() {
   task_.cancel();
   designs_.clear();
-  compared_.clear();
+  compared_designs_.clear();
   comparison_.reset();
-  show_designs();
-  show_details();
+  update_design_list();
+  update_details();
 }
 
-void ComparePage::rename(int row, const QString& name) {
-  Listed& design = designs_[static_cast<std::size_t>(row)];
-  const bool taken = std::any_of(designs_.begin(), designs_.end(),
-                                 [&](const Listed& d) { return d.name == name; });
-  if (!name.isEmpty() && !taken) {
-    if (ComparedDesign* const known = compared(design)) known->name = name.toStdString();
+void ComparePage::rename_design(int row, const QString& name) {
+  DesignEntry& design = designs_[static_cast<std::size_t>(row)];
+  const bool is_taken = std::any_of(designs_.begin(), designs_.end(),
+                                    [&](const DesignEntry& d) { return d.name == name; });
+  if (!name.isEmpty() && !is_taken) {
+    if (ComparedDesign* const result = find_result(design)) result->name = name.toStdString();
     design.name = name;
-    design.words = {};
-    show_details();
+    design.translatable_name = {};
+    update_details();
   }
-  show_designs();
+  update_design_list();
 }
 
-ComparedDesign* ComparePage::compared(const Listed& design) const {
-  const auto at = std::find_if(compared_.begin(), compared_.end(),
-                               [&](const Listed& d) { return d.number == design.number; });
-  if (!comparison_ || at == compared_.end()) return nullptr;
-  return &comparison_->designs[static_cast<std::size_t>(at - compared_.begin())];
+ComparedDesign* ComparePage::find_result(const DesignEntry& design) const {
+  const auto it = std::find_if(compared_designs_.begin(), compared_designs_.end(),
+                               [&](const DesignEntry& d) { return d.id == design.id; });
+  if (!comparison_ || it == compared_designs_.end()) return nullptr;
+  return &comparison_->designs[static_cast<std::size_t>(it - compared_designs_.begin())];
 }
 
-void ComparePage::show_designs() {
-  const QSignalBlocker quiet(list_);
-  list_->setRowCount(static_cast<int>(designs_.size()));
-  for (int i = 0; i < list_->rowCount(); ++i) {
-    const Listed& design = designs_[static_cast<std::size_t>(i)];
-    const ComparedDesign* const known = compared(design);
+void ComparePage::update_design_list() {
+  const QSignalBlocker blocker(designs_table_);
+  designs_table_->setRowCount(static_cast<int>(designs_.size()));
+  for (int i = 0; i < designs_table_->rowCount(); ++i) {
+    const DesignEntry& design = designs_[static_cast<std::size_t>(i)];
+    const ComparedDesign* const result = find_result(design);
     QStringList nines;
     QString cost;
-    if (known != nullptr) {
-      const bool several = design.topology->services.size() > 1;
-      for (const ServiceEstimates& s : known->estimates.services) {
-        if (s.part_of) continue;
-        nines << (several ? text(s.name) + " " : QString()) + nines_text(s.nines);
+    if (result != nullptr) {
+      const bool has_several_services = design.topology->services.size() > 1;
+      for (const ServiceEstimates& s : result->estimates.services) {
+        if (s.parent) continue;
+        nines << (has_several_services ? to_qstring(s.name) + " " : QString()) +
+                     format_nines(s.nines);
       }
-      if (const auto& costs = known->estimates.costs) {
-        cost = number(costs->all.value) + " " + text(costs->currency);
+      if (const auto& costs = result->estimates.costs) {
+        cost = format_number(costs->total.value) + " " + to_qstring(costs->currency);
       }
     }
     const QStringList cells{design.name, nines.join(", "), cost};
@@ -303,23 +309,23 @@ void ComparePage::show_designs() {
       item->setToolTip(c > 0    ? cells[c]
                        : i == 0 ? tr("The others are compared with this one.")
                                 : tr("Double-click to give it another name."));
-      list_->setItem(i, c, item);
+      designs_table_->setItem(i, c, item);
     }
   }
-  list_->resizeColumnsToContents();
-  start_->setText(running() ? tr("Stop") : tr("Compare"));
-  start_->setEnabled(designs_.size() > 1 || running());
-  show_poster();
+  designs_table_->resizeColumnsToContents();
+  start_button_->setText(is_running() ? tr("Stop") : tr("Compare"));
+  start_button_->setEnabled(designs_.size() > 1 || is_running());
+  update_summary();
 }
 
-QString ComparePage::note() const {
+QString ComparePage::comparison_note() const {
   QStringList notes;
-  const Listed& first = compared_.front();
-  for (const Listed& other : compared_) {
-    const auto missing = missing_services(*first.topology, *other.topology);
+  const DesignEntry& baseline = compared_designs_.front();
+  for (const DesignEntry& other : compared_designs_) {
+    const auto missing = missing_services(*baseline.topology, *other.topology);
     QStringList names;
-    for (const std::string& name : missing) names << text(name);
-    if (missing.size() == first.topology->services.size()) {
+    for (const std::string& name : missing) names << to_qstring(name);
+    if (missing.size() == baseline.topology->services.size()) {
       notes << tr("%1 has no service called %2, so nothing of the two can be compared: give their "
                   "services the same name.")
                    .arg(other.name, names.join(", "));
@@ -336,56 +342,58 @@ QString ComparePage::note() const {
 
 void ComparePage::start() {
   if (designs_.size() < 2) {
-    Q_EMIT say(tr("Two designs or more are compared."));
+    Q_EMIT status_message(tr("Two designs or more are compared."));
     return;
   }
-  for (const Listed& design : designs_) {
-    const std::string& its = design.topology->costs.currency;
-    const std::string& first = designs_.front().topology->costs.currency;
-    if (its.empty() || first.empty() || its == first) continue;
-    Q_EMIT say(tr("%1 has prices in %2, %3 in %4: write all in one currency.")
-                   .arg(design.name, text(its), designs_.front().name, text(first)));
+  for (const DesignEntry& design : designs_) {
+    const std::string& currency = design.topology->costs.currency;
+    const std::string& baseline_currency = designs_.front().topology->costs.currency;
+    if (currency.empty() || baseline_currency.empty() || currency == baseline_currency) continue;
+    Q_EMIT status_message(tr("%1 has prices in %2, %3 in %4: write all in one currency.")
+                              .arg(design.name, to_qstring(currency), designs_.front().name,
+                                   to_qstring(baseline_currency)));
     return;
   }
   comparison_.reset();
-  show_designs();
-  Campaign campaign = campaign_for(*designs_.front().topology);
-  if (runs_->value() == runs_->minimum()) campaign.sampling = Sampling::with_rare_events;
+  update_design_list();
+  Campaign campaign = default_campaign(*designs_.front().topology);
+  if (runs_box_->value() == runs_box_->minimum()) campaign.sampling = Sampling::with_rare_events;
   if (campaign.sampling == Sampling::fixed)
-    campaign.runs = static_cast<std::uint64_t>(runs_->value());
+    campaign.runs = static_cast<std::uint64_t>(runs_box_->value());
   campaign.threads = std::max(1U, usable_cores() - 1);
   task_.start([this, designs = designs_, campaign](const std::atomic<bool>& cancelled) {
-    std::vector<Design> asked;
-    for (const Listed& design : designs) {
-      asked.push_back(
+    std::vector<DesignToCompare> to_compare;
+    for (const DesignEntry& design : designs) {
+      to_compare.push_back(
           {design.name.toStdString(), &design.topology->system(), design.topology.get()});
     }
-    Campaign own = campaign;
-    own.interrupted = &cancelled;
-    QElapsedTimer since;
-    since.start();
-    qint64 last_ms = -1000;
-    auto comparison = std::make_shared<Comparison>(compare(asked, own, [&](double share) {
-      if (since.elapsed() - last_ms < 250) return;
-      last_ms = since.elapsed();
-      QMetaObject::invokeMethod(
-          this,
-          [this, share] {
-            progress_ = tr("%1 % done").arg(100 * share, 0, 'f', 0);
-            if (running()) show_poster();
-          },
-          Qt::QueuedConnection);
-    }));
+    Campaign run_campaign = campaign;
+    run_campaign.interrupted = &cancelled;
+    QElapsedTimer stopwatch;
+    stopwatch.start();
+    qint64 last_progress_ms = -1000;
+    auto comparison = std::make_shared<Comparison>(
+        compare_designs(to_compare, run_campaign, [&](double fraction_done) {
+          if (stopwatch.elapsed() - last_progress_ms < 250) return;
+          last_progress_ms = stopwatch.elapsed();
+          QMetaObject::invokeMethod(
+              this,
+              [this, fraction_done] {
+                progress_text_ = tr("%1 % done").arg(100 * fraction_done, 0, 'f', 0);
+                if (is_running()) update_summary();
+              },
+              Qt::QueuedConnection);
+        }));
     for (std::size_t d = 0; d < comparison->designs.size(); ++d)
       add_single_failures(*designs[d].topology, comparison->designs[d].estimates, &cancelled);
-    return Task::Done([this, comparison, designs] {
+    return BackgroundTask::Completion([this, comparison, designs] {
       comparison_ = comparison;
-      compared_ = designs;
-      for (const Listed& design : designs_) {  // some may have got other names meanwhile
-        if (ComparedDesign* const known = compared(design)) known->name = utf8(design.name);
+      compared_designs_ = designs;
+      for (const DesignEntry& design : designs_) {  // the user may have renamed some meanwhile
+        if (ComparedDesign* const result = find_result(design)) result->name = to_utf8(design.name);
       }
-      show_designs();
-      show_details();
+      update_design_list();
+      update_details();
       Q_EMIT finished();
     });
   });
@@ -394,63 +402,67 @@ void ComparePage::start() {
 std::vector<Chart> ComparePage::charts() const {
   std::vector<Chart> charts;
   if (!comparison_) return charts;
-  charts.push_back(designs_chart(*comparison_, 0));
-  for (const Compared measure :
-       {Compared::unavailability, Compared::outages_per_year, Compared::lost_writes_per_year}) {
-    Chart chart = differences_chart(*comparison_, measure);
-    chart.key += std::to_string(charts.size());
-    const bool any = !chart.dots.front().dots.empty();
-    if (any) charts.push_back(std::move(chart));
+  charts.push_back(make_downtime_by_design_chart(*comparison_, 0));
+  for (const ComparedMeasure measure :
+       {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
+        ComparedMeasure::lost_writes_per_year}) {
+    Chart chart = make_differences_chart(*comparison_, measure);
+    chart.file_stem += std::to_string(charts.size());
+    const bool has_data = !chart.dot_series.front().dots.empty();
+    if (has_data) charts.push_back(std::move(chart));
   }
   if (charts.size() < 4) {
-    Chart chart = differences_chart(*comparison_, Compared::failed_requests_per_year);
-    if (!chart.dots.front().dots.empty()) charts.push_back(std::move(chart));
+    Chart chart = make_differences_chart(*comparison_, ComparedMeasure::failed_requests_per_year);
+    if (!chart.dot_series.front().dots.empty()) charts.push_back(std::move(chart));
   }
   return charts;
 }
 
-void ComparePage::show_details() {
-  if (stack_->currentWidget() == charts_) charts_->show_charts(charts());
-  table_->setRowCount(0);
+void ComparePage::update_details() {
+  if (view_stack_->currentWidget() == chart_grid_) chart_grid_->show_charts(charts());
+  differences_table_->setRowCount(0);
   if (!comparison_) return;
   const Theme theme = theme_of(palette());
   for (std::size_t i = 1; i < comparison_->designs.size(); ++i) {
-    for (const Difference& d : comparison_->designs[i].differences) {
-      const int row = table_->rowCount();
-      table_->setRowCount(row + 1);
-      QString meaning;
-      const bool none = is_none(d);
-      if (none) {
-        meaning = tr("no difference");
-      } else if (!d.sure()) {
-        meaning = d.from_both ? tr("too few runs differ to tell") : tr("may be chance");
+    for (const DesignDifference& d : comparison_->designs[i].differences) {
+      const int row = differences_table_->rowCount();
+      differences_table_->setRowCount(row + 1);
+      QString verdict;
+      const bool is_zero = is_zero_difference(d);
+      if (is_zero) {
+        verdict = tr("no difference");
+      } else if (!d.is_significant()) {
+        verdict =
+            d.uses_separate_intervals ? tr("too few runs differ to tell") : tr("may be chance");
       } else {
-        meaning = d.difference.value < 0 ? tr("significantly less") : tr("significantly more");
+        verdict = d.difference.value < 0 ? tr("significantly less") : tr("significantly more");
       }
-      if (d.variance_saved && std::isfinite(*d.variance_saved) && *d.variance_saved > 1.5) {
-        meaning += tr("; common random numbers stand for %1 times the runs")
-                       .arg(number(*d.variance_saved));
+      if (d.variance_reduction && std::isfinite(*d.variance_reduction) &&
+          *d.variance_reduction > 1.5) {
+        verdict += tr("; common random numbers stand for %1 times the runs")
+                       .arg(format_number(*d.variance_reduction));
       }
       const QStringList cells{
-          text(comparison_->designs[i].name),
-          title_of(d.measure, comparison_->designs.front().estimates.per),
-          text(d.service),
-          shown(d.measure, d.first.value),
-          shown(d.measure, d.other.value),
+          to_qstring(comparison_->designs[i].name),
+          measure_title(d.measure, comparison_->designs.front().estimates.rate_basis),
+          to_qstring(d.service),
+          format_measure(d.measure, d.baseline.value),
+          format_measure(d.measure, d.alternative.value),
           QStringLiteral("%1  (%2 … %3)")
-              .arg(shown(d.measure, d.difference.value), shown(d.measure, d.difference.low),
-                   shown(d.measure, d.difference.high)),
-          meaning};
+              .arg(format_measure(d.measure, d.difference.value),
+                   format_measure(d.measure, d.difference.low),
+                   format_measure(d.measure, d.difference.high)),
+          verdict};
       for (int c = 0; c < cells.size(); ++c) {
         QTableWidgetItem* const item = make_cell(cells[c]);
-        if (c == 6 && d.sure() && !none) {
+        if (c == 6 && d.is_significant() && !is_zero) {
           item->setForeground(d.difference.value < 0 ? theme.good : theme.bad);
         }
-        table_->setItem(row, c, item);
+        differences_table_->setItem(row, c, item);
       }
     }
   }
-  table_->resizeColumnsToContents();
+  differences_table_->resizeColumnsToContents();
 }
 
 }  // namespace nines::gui

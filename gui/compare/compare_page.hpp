@@ -1,4 +1,6 @@
-// Compare: several topologies under common random numbers.
+// The Compare page: simulates several designs with common random numbers and shows the differences.
+//
+// comparison_summary.hpp lays out the page's summary; what_if_menu.hpp offers alternatives to add.
 #pragma once
 
 #include <QButtonGroup>
@@ -8,9 +10,9 @@
 
 #include "gui/charts/chart_grid.hpp"
 #include "gui/document/document.hpp"
-#include "gui/style/poster.hpp"
+#include "gui/style/painted_page.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -21,25 +23,25 @@ class ComparePage final : public QWidget {
   explicit ComparePage(Document& document, QWidget* parent = nullptr);
 
   /// Adds a design. The first design is the baseline of the comparison.
-  void add(const QString& name, PreparedPtr topology);
+  void add_design(const QString& name, PreparedTopologyPtr topology);
   void add_file(const QString& path);
-  void add_current();
-  /// An alternative beside the open design and its other alternatives; the comparison starts.
-  void what_if(const Words& name, PreparedPtr alternative);
+  void add_open_design();
+  /// Adds `alternative`, with the open design as the baseline, and starts the comparison.
+  void add_what_if(const TranslatableText& name, PreparedTopologyPtr alternative);
   void clear();
-  /// The designs of a lesson take the place of these until it ends.
-  void put_aside();
-  void take_back();
-  void show_controls(bool shown) { bar_->setVisible(shown); }
-  const Poster& poster() const { return poster_->poster(); }
-  void set_runs(int runs) { runs_->setValue(runs); }
+  /// Saves and clears the list for the duration of a lesson; `restore_designs` brings it back.
+  void stash_designs();
+  void restore_designs();
+  void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
+  const PaintedPage& summary_page() const { return summary_view_->page(); }
+  void set_runs(int runs) { runs_box_->setValue(runs); }
   void start();
-  bool running() const { return task_.running(); }
+  bool is_running() const { return task_.is_running(); }
   const Comparison* comparison() const { return comparison_.get(); }
   std::vector<Chart> charts() const;
 
  Q_SIGNALS:
-  void say(const QString& text);
+  void status_message(const QString& text);
   void finished();
 
  protected:
@@ -47,44 +49,44 @@ class ComparePage final : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
-  struct Listed {
+  struct DesignEntry {
     QString name;
-    PreparedPtr topology;
-    int number = 0;           ///< its own, wherever it stands in the list
-    bool is_what_if = false;  ///< a question has listed it
-    Words words = {};         ///< its name, as long as that is ours
+    PreparedTopologyPtr topology;
+    int id = 0;                               ///< stays the same when the list is reordered
+    bool is_what_if = false;                  ///< added by `add_what_if`
+    TranslatableText translatable_name = {};  ///< empty once the user renames the design
   };
-  QWidget* make_bar();
-  /// Beside the open design, if none is listed; the comparison starts.
+  QWidget* make_toolbar();
+  /// Adds the files and starts comparing. A lone file is compared with the open design.
   void add_and_start(const QStringList& paths);
-  void remove(std::size_t design);
-  void show_poster();
-  void show_details();
-  void show_designs();
-  void rename(int row, const QString& name);
-  ComparedDesign* compared(const Listed& design) const;
-  /// What a reader has to know of the designs before the figures.
-  QString note() const;
+  void remove_design(std::size_t index);
+  void update_summary();
+  void update_details();
+  void update_design_list();
+  void rename_design(int row, const QString& name);
+  ComparedDesign* find_result(const DesignEntry& design) const;
+  /// Returns the note above the results: which services are missing, or that the runs were paired.
+  QString comparison_note() const;
 
   Document& document_;
-  Task task_;
-  Texts texts_;
-  std::vector<Listed> designs_;
-  std::vector<Listed> compared_;  ///< those of the comparison, in its order
+  BackgroundTask task_;
+  Retranslator retranslator_;
+  std::vector<DesignEntry> designs_;
+  std::vector<DesignEntry> compared_designs_;  ///< in the order of `comparison_->designs`
   std::shared_ptr<Comparison> comparison_;
-  std::vector<Listed> aside_;
-  int next_ = 0;
-  QString progress_;
+  std::vector<DesignEntry> stashed_designs_;
+  int next_id_ = 0;
+  QString progress_text_;
 
-  QButtonGroup views_;
-  QWidget* bar_;
-  QSpinBox* runs_ = nullptr;
-  QPushButton* start_ = nullptr;
-  QStackedWidget* stack_;
-  PosterView* poster_;
-  QTableWidget* list_;
-  ChartGrid* charts_;
-  QTableWidget* table_;
+  QButtonGroup view_buttons_;
+  QWidget* toolbar_;
+  QSpinBox* runs_box_ = nullptr;
+  QPushButton* start_button_ = nullptr;
+  QStackedWidget* view_stack_;
+  PaintedPageView* summary_view_;
+  QTableWidget* designs_table_;
+  ChartGrid* chart_grid_;
+  QTableWidget* differences_table_;
 };
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// The questions "what if" about a thing of the drawing, as entries of a menu.
+// Menu actions that ask "what if" about an element of the diagram and build the alternative design.
 #pragma once
 
 #include <functional>
@@ -6,15 +6,16 @@
 #include <QMenu>
 
 #include "gui/document/document.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
 
-/// Is called with the words for an alternative, and what it was read as.
-using AskWhatIf = std::function<void(const Words& name, const Loaded& alternative)>;
+/// Receives the name of the alternative design that the user chose, and the result of loading it.
+using WhatIfCallback =
+    std::function<void(const TranslatableText& name, const LoadResult& alternative)>;
 
-/// `thing`: a component, link, group or domain; empty: the whole design.
-void add_what_ifs(QMenu& menu, const Document& document, const QString& thing,
-                  const AskWhatIf& ask);
+/// `element` names a component, link, group or domain; if empty, it means the whole design.
+void add_what_if_actions(QMenu& menu, const Document& document, const QString& element,
+                         const WhatIfCallback& on_chosen);
 
 }  // namespace nines::gui

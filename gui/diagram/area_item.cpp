@@ -1,4 +1,4 @@
-// A domain or a group.
+// `AreaItem`: the frame and title of a domain or group.
 #include <algorithm>
 
 #include <QStyleOptionGraphicsItem>
@@ -8,13 +8,17 @@
 namespace nines::gui {
 namespace {
 
-constexpr double kTitleHeight = 20.0;  // of an area that surrounds its members
-constexpr std::size_t kMostInBubble = 40;
+constexpr double kTitleHeight = 20.0;  // in a free layout
+constexpr std::size_t kMaxBubbleMembers = 40;
 
 }  // namespace
 
-AreaItem::AreaItem(QString name, Words words, Kind kind, QColor color, const Theme* theme)
-    : name_(std::move(name)), words_(std::move(words)), kind_(kind), color_(color), theme_(theme) {
+AreaItem::AreaItem(QString name, Labels labels, Kind kind, QColor color, const Theme* theme)
+    : name_(std::move(name)),
+      labels_(std::move(labels)),
+      kind_(kind),
+      color_(color),
+      theme_(theme) {
   setFlag(ItemIsSelectable);
   set_mark({});
 }
@@ -22,32 +26,33 @@ AreaItem::AreaItem(QString name, Words words, Kind kind, QColor color, const The
 void AreaItem::set_mark(const Mark& mark) {
   if (mark == mark_ && !toolTip().isEmpty()) return;
   mark_ = mark;
-  const QString& more = mark.tip.isEmpty() ? words_.note : mark.tip;
-  setToolTip(
-      (more.isEmpty() ? words_.title : words_.title + ": " + more).toHtmlEscaped().prepend("<p>"));
+  const QString& detail = mark.tooltip.isEmpty() ? labels_.note : mark.tooltip;
+  setToolTip((detail.isEmpty() ? labels_.title : labels_.title + ": " + detail)
+                 .toHtmlEscaped()
+                 .prepend("<p>"));
   update();
 }
 
-void AreaItem::set_box(const QRectF& box, double title_width, std::size_t depth) {
+void AreaItem::set_table_box(const QRectF& box, double title_width, std::size_t depth) {
   box_ = box;
   title_width_ = title_width;
   depth_ = depth;
   setZValue((kind_ == Kind::domain ? -100.0 : 1.0) + static_cast<double>(depth));
 }
 
-void AreaItem::set_margin(int margin) {
+void AreaItem::surround_members(int margin) {
   margin_ = margin;
   setZValue(kind_ == Kind::domain ? -margin : 1);
   for (ComponentItem* const member : members) member->areas.push_back(this);
-  follow();
+  update_geometry();
 }
 
-void AreaItem::set_fold(const QString& key, Sign sign) {
-  fold_ = key;
-  fold_sign_ = sign;
+void AreaItem::set_collapse_key(const QString& key, Glyph sign) {
+  collapse_key_ = key;
+  collapse_sign_ = sign;
 }
 
-void AreaItem::follow() {
+void AreaItem::update_geometry() {
   prepareGeometryChange();
   box_ = {};
   for (const ComponentItem* member : members) box_ |= member->box().translated(member->pos());
@@ -55,58 +60,60 @@ void AreaItem::follow() {
   outline_ = {};
 }
 
-/// Made when somebody looks.
+/// Returns the outline, which is computed on first use and cached.
 const QPainterPath& AreaItem::outline() const {
   if (!outline_.isEmpty()) return outline_;
-  const double corner = kind_ == Kind::domain ? kCorner : kGroupCorner;
-  const bool is_bubble = kind_ == Kind::group && margin_ > 0 && members.size() <= kMostInBubble;
-  is_bubble ? void(outline_ = bubble()) : outline_.addRoundedRect(box_, corner, corner);
+  const double corner_radius = kind_ == Kind::domain ? kCornerRadius : kGroupCornerRadius;
+  const bool is_bubble = kind_ == Kind::group && margin_ > 0 && members.size() <= kMaxBubbleMembers;
+  is_bubble ? void(outline_ = bubble_outline())
+            : outline_.addRoundedRect(box_, corner_radius, corner_radius);
   return outline_;
 }
 
-/// A frame around each member and bands between them, along the shortest tree: so that what stands
-/// between two members is not taken for one.
-QPainterPath AreaItem::bubble() const {
+/// Returns a frame around each member, joined by bands along a minimum spanning tree (Prim). Unlike
+/// a rectangle, this shape does not enclose other components that lie between the members.
+QPainterPath AreaItem::bubble_outline() const {
   QPainterPath path;
-  path.setFillRule(Qt::WindingFill);  // joined once, at the end
-  std::vector<const ComponentItem*> inside;
-  std::vector<const ComponentItem*> outside(members.begin(), members.end());
-  std::sort(outside.begin(), outside.end(), [](const auto* a, const auto* b) {
+  path.setFillRule(Qt::WindingFill);  // so that `simplified()` merges the overlapping shapes
+  std::vector<const ComponentItem*> connected;
+  std::vector<const ComponentItem*> remaining(members.begin(), members.end());
+  std::sort(remaining.begin(), remaining.end(), [](const auto* a, const auto* b) {
     return std::pair(a->pos().y(), a->pos().x()) < std::pair(b->pos().y(), b->pos().x());
   });
-  const auto frame = [&](const ComponentItem* item, double title) {
-    const QPointF at = item->pos();
-    QPainterPath one;
-    one.addRoundedRect(
-        QRectF(at.x() - kCardWidth / 2.0 - margin_, at.y() - kCardHeight / 2.0 - margin_ - title,
-               kCardWidth + 2 * margin_, kCardHeight + 2 * margin_ + title),
-        kGroupCorner, kGroupCorner);
-    path.addPath(one);
+  const auto add_frame = [&](const ComponentItem* item, double title_height) {
+    const QPointF position = item->pos();
+    QPainterPath frame_path;
+    frame_path.addRoundedRect(
+        QRectF(position.x() - kMinCardWidth / 2.0 - margin_,
+               position.y() - kCardHeight / 2.0 - margin_ - title_height,
+               kMinCardWidth + 2 * margin_, kCardHeight + 2 * margin_ + title_height),
+        kGroupCornerRadius, kGroupCornerRadius);
+    path.addPath(frame_path);
   };
-  while (!outside.empty()) {
-    std::size_t best = 0;
-    const ComponentItem* to = nullptr;
-    double nearest = 1e300;
-    for (std::size_t o = 0; o < outside.size(); ++o) {
-      for (const ComponentItem* i : inside) {
-        const double length = QLineF(i->pos(), outside[o]->pos()).length();
-        if (length >= nearest) continue;
-        nearest = length;
-        best = o;
-        to = i;
+  while (!remaining.empty()) {
+    std::size_t nearest_index = 0;
+    const ComponentItem* neighbour = nullptr;
+    double min_distance = 1e300;
+    for (std::size_t o = 0; o < remaining.size(); ++o) {
+      for (const ComponentItem* i : connected) {
+        const double distance = QLineF(i->pos(), remaining[o]->pos()).length();
+        if (distance >= min_distance) continue;
+        min_distance = distance;
+        nearest_index = o;
+        neighbour = i;
       }
     }
-    const ComponentItem* item = outside[best];
-    outside.erase(outside.begin() + static_cast<std::ptrdiff_t>(best));
-    frame(item, inside.empty() ? kTitleHeight : 0.0);
-    if (to != nullptr) {
-      QPainterPath line(to->pos());
+    const ComponentItem* item = remaining[nearest_index];
+    remaining.erase(remaining.begin() + static_cast<std::ptrdiff_t>(nearest_index));
+    add_frame(item, connected.empty() ? kTitleHeight : 0.0);
+    if (neighbour != nullptr) {
+      QPainterPath line(neighbour->pos());
       line.lineTo(item->pos());
-      QPainterPathStroker wide;
-      wide.setWidth(26);
-      path.addPath(wide.createStroke(line));
+      QPainterPathStroker stroker;
+      stroker.setWidth(26);
+      path.addPath(stroker.createStroke(line));
     }
-    inside.push_back(item);
+    connected.push_back(item);
   }
   return path.simplified();
 }
@@ -114,83 +121,90 @@ QPainterPath AreaItem::bubble() const {
 QRectF AreaItem::title_box() const {
   if (title_width_ > 0) return {box_.topLeft(), QSizeF(title_width_, box_.height())};
   if (margin_ == 0) {
-    return {box_.topLeft(),
-            QSizeF(box_.width(), kind_ == Kind::domain ? kColumnHead - 4 : kInnerTitle)};
+    return {box_.topLeft(), QSizeF(box_.width(), kind_ == Kind::domain ? kColumnHeaderHeight - 4
+                                                                       : kNestedTitleHeight)};
   }
-  if (kind_ == Kind::domain || members.size() > kMostInBubble)
+  if (kind_ == Kind::domain || members.size() > kMaxBubbleMembers)
     return {box_.topLeft(), QSizeF(box_.width(), kTitleHeight + 4)};
-  const ComponentItem* const highest =
+  const ComponentItem* const top_member =
       std::ranges::min(members, {}, [](const auto* m) { return std::pair(m->y(), m->x()); });
-  return {highest->pos() + highest->box().topLeft() - QPointF(margin_, margin_ + kTitleHeight),
-          QSizeF(kCardWidth + 2 * margin_, kTitleHeight + 6)};
+  return {
+      top_member->pos() + top_member->box().topLeft() - QPointF(margin_, margin_ + kTitleHeight),
+      QSizeF(kMinCardWidth + 2 * margin_, kTitleHeight + 6)};
 }
 
-/// Its title and its border: what is inside belongs to the members.
+/// Returns only the title and border as clickable, so that clicks inside reach the members.
 QPainterPath AreaItem::shape() const {
-  QPainterPathStroker wide;
-  wide.setWidth(8);
-  QPainterPath path = wide.createStroke(outline());
+  QPainterPathStroker stroker;
+  stroker.setWidth(8);
+  QPainterPath path = stroker.createStroke(outline());
   path.setFillRule(Qt::WindingFill);
-  QPainterPath title;
-  title.addRect(title_box());
-  return path.united(title);
+  QPainterPath title_height;
+  title_height.addRect(title_box());
+  return path.united(title_height);
 }
 
 void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
-  const double zoom = zoom_of(painter);
-  const bool at_left = title_width_ > 0;
-  const double in = kind_ == Kind::group && !at_left ? 8.0 : 16.0;
-  QRectF box = title_box().adjusted(in, 0, -8, 0);
-  if (fold_sign_ != Sign::none) {
-    paint_sign(painter, fold_sign_, {box.left() - 8, box.center().y() - (at_left ? 15 : 6), 12, 12},
-               color);
+  const double zoom = painter_zoom(painter);
+  const bool title_on_left = title_width_ > 0;
+  const double indent = kind_ == Kind::group && !title_on_left ? 8.0 : 16.0;
+  QRectF box = title_box().adjusted(indent, 0, -8, 0);
+  if (collapse_sign_ != Glyph::none) {
+    paint_glyph(painter, collapse_sign_,
+                {box.left() - 8, box.center().y() - (title_on_left ? 15 : 6), 12, 12}, color);
     box.setLeft(box.left() + 8);
   }
-  const int most = at_left ? 26 : kind_ == Kind::domain ? 24 : 16;
-  QFont font = readable_font(at_left ? TypeSize::room : TypeSize::text, Weight::bold, zoom, most);
-  const auto width_in = [](const QFont& own, const QString& words) {
-    return QFontMetricsF(own).horizontalAdvance(words);
+  const int max_pixels = title_on_left ? 26 : kind_ == Kind::domain ? 24 : 16;
+  QFont font = readable_font(title_on_left ? FontSize::large : FontSize::body, FontWeight::bold,
+                             zoom, max_pixels);
+  const auto text_width = [](const QFont& text_font, const QString& label) {
+    return QFontMetricsF(text_font).horizontalAdvance(label);
   };
-  while (font.pixelSize() > 14 && width_in(font, words_.title) > box.width())
+  while (font.pixelSize() > 14 && text_width(font, labels_.title) > box.width())
     font.setPixelSize(font.pixelSize() - 1);
-  QFont small = readable_font(TypeSize::note, Weight::usual, zoom, at_left ? 17 : 14);
+  QFont note_font =
+      readable_font(FontSize::caption, FontWeight::normal, zoom, title_on_left ? 17 : 14);
   const QString& note =
-      kind_ == Kind::domain && !mark_.caption.isEmpty() ? mark_.caption : words_.note;
-  const double room = box.width() - (at_left ? 0.0 : width_in(font, words_.title) + 16);
-  while (small.pixelSize() > 12 && width_in(small, note) > room)
-    small.setPixelSize(small.pixelSize() - 1);
-  const bool has_note = zoom >= kNamesAlone && !note.isEmpty() && width_in(small, note) <= room;
+      kind_ == Kind::domain && !mark_.caption.isEmpty() ? mark_.caption : labels_.note;
+  const double note_width =
+      box.width() - (title_on_left ? 0.0 : text_width(font, labels_.title) + 16);
+  while (note_font.pixelSize() > 12 && text_width(note_font, note) > note_width)
+    note_font.setPixelSize(note_font.pixelSize() - 1);
+  const bool has_note =
+      zoom >= kMinDetailZoom && !note.isEmpty() && text_width(note_font, note) <= note_width;
   painter.setPen(color);
   painter.setFont(font);
-  paint_text(painter, box.translated(0, at_left && has_note ? -0.4 * font.pixelSize() - 3 : 0),
-             words_.title);
+  paint_elided_text(painter,
+                    box.translated(0, title_on_left && has_note ? -0.4 * font.pixelSize() - 3 : 0),
+                    labels_.title);
   if (!has_note) return;
-  painter.setPen(theme_->faint);
-  painter.setFont(small);
-  at_left ? paint_text(painter, box.translated(0, small.pixelSize()), note)
-          : paint_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
+  painter.setPen(theme_->muted_text);
+  painter.setFont(note_font);
+  title_on_left ? paint_elided_text(painter, box.translated(0, note_font.pixelSize()), note)
+                : paint_elided_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
 }
 
 void AreaItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
-  const bool is_marked = mark_.look != Mark::Look::plain;
+  const bool is_marked = mark_.style != Mark::Style::normal;
   const bool is_group = kind_ == Kind::group;
-  const Colors colors = colors_of(mark_.look, *theme_);
-  const QColor color = is_marked ? colors.frame : color_.isValid() ? color_ : theme_->edge;
-  QColor fill = is_group ? color : depth_ % 2 == 0 ? theme_->place : theme_->surface;
+  const MarkColors colors = mark_colors(mark_.style, *theme_);
+  const QColor color = is_marked ? colors.frame : color_.isValid() ? color_ : theme_->border;
+  QColor fill = is_group ? color : depth_ % 2 == 0 ? theme_->domain_fill : theme_->surface;
   if (is_group) fill.setAlpha(is_marked || color_.isValid() ? 26 : 0);
-  if (!is_group && margin_ > 0) fill.setAlpha(170);  // it may lie over another
+  if (!is_group && margin_ > 0) fill.setAlpha(170);  // domains can overlap in a free layout
   const bool has_frame = is_group || is_marked;
   painter->setPen(has_frame ? QPen(color, is_marked ? 2.5 : 1.0) : QPen(Qt::NoPen));
   painter->setBrush(fill);
   painter->drawPath(outline());
-  if ((option->state & QStyle::State_Selected) != 0) paint_ring(*painter, box_, *theme_);
-  if (zoom_of(*painter) < kNoTexts) return;
-  const bool is_readable = mark_.look != Mark::Look::little && (is_marked || color_.isValid());
-  paint_title(*painter, is_readable ? color : is_group ? theme_->text : theme_->faint);
+  if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box_, *theme_);
+  if (painter_zoom(*painter) < kMinTextZoom) return;
+  const bool uses_accent_color =
+      mark_.style != Mark::Style::low_share && (is_marked || color_.isValid());
+  paint_title(*painter, uses_accent_color ? color : is_group ? theme_->text : theme_->muted_text);
   if (!is_group || mark_.caption.isEmpty()) return;
-  // What the group is doing, on its lower border and beside the arrow that leaves it.
-  const double half = pill_size(mark_.caption, zoom_of(*painter)).width() / 2;
-  const double x = title_width_ > 0 ? box_.left() + 12 + half : box_.center().x();
+  // Show the group's status on its bottom border, clear of the outgoing arrow.
+  const double half_width = pill_size(mark_.caption, painter_zoom(*painter)).width() / 2;
+  const double x = title_width_ > 0 ? box_.left() + 12 + half_width : box_.center().x();
   paint_pill(*painter, {x, box_.bottom() + 2}, mark_.caption, color, theme_->surface);
 }
 

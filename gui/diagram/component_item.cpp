@@ -1,4 +1,4 @@
-// A component, or a stack of components that are alike.
+// `ComponentItem`: the card of one component, or of a stack of similar components.
 #include <algorithm>
 #include <cmath>
 
@@ -12,43 +12,43 @@
 
 namespace nines::gui {
 
-ComponentItem::ComponentItem(QString name, QString kind, QString icon, double width,
+ComponentItem::ComponentItem(QString name, QString kind, QString icon_name, double width,
                              const Theme* theme)
     : name_(std::move(name)),
       kind_(std::move(kind)),
-      icon_(std::move(icon)),
+      icon_name_(std::move(icon_name)),
       label_(name_),
       width_(width),
       theme_(theme) {
   setFlags(ItemIsSelectable | ItemSendsGeometryChanges);
   setZValue(10);
   setAcceptHoverEvents(true);
-  refresh();
+  update_tooltip();
 }
 
-void ComponentItem::refresh() {
-  const QString& tip = !problem_.isEmpty() ? problem_ : mark_.tip;
-  setToolTip((tip.isEmpty() ? name_ : name_ + ": " + tip).toHtmlEscaped().prepend("<p>"));
-  top_->update();
+void ComponentItem::update_tooltip() {
+  const QString& detail = !problem_.isEmpty() ? problem_ : mark_.tooltip;
+  setToolTip((detail.isEmpty() ? name_ : name_ + ": " + detail).toHtmlEscaped().prepend("<p>"));
+  stack_top_->update();
 }
 
 void ComponentItem::set_mark(const Mark& mark) {
   if (mark == mark_) return;
   mark_ = mark;
-  refresh();
+  update_tooltip();
 }
 
 void ComponentItem::set_problem(const QString& text) {
   problem_ = text;
-  refresh();
+  update_tooltip();
 }
 
-void ComponentItem::set_stack(const QString& name, std::vector<ComponentItem*> parts) {
+void ComponentItem::set_stack(const QString& name, std::vector<ComponentItem*> items) {
   label_ = name;
-  parts_ = std::move(parts);
-  for (ComponentItem* const part : parts_) {
-    part->top_ = this;
-    part->setVisible(part == this);
+  stacked_items_ = std::move(items);
+  for (ComponentItem* const item : stacked_items_) {
+    item->stack_top_ = this;
+    item->setVisible(item == this);
   }
 }
 
@@ -58,100 +58,110 @@ QPainterPath ComponentItem::shape() const {
   return path;
 }
 
-/// Of a stack the worst state, and how many of its parts have it.
-Mark ComponentItem::shown_mark() const {
-  const auto mark_of = [](const ComponentItem* part) {
-    return part->problem_.isEmpty() ? part->mark_ : Mark{Mark::Look::warm};
+/// Returns the mark to paint. A stack shows its worst mark and how many components have it.
+Mark ComponentItem::effective_mark() const {
+  const auto item_mark = [](const ComponentItem* item) {
+    return item->problem_.isEmpty() ? item->mark_ : Mark{Mark::Style::warning};
   };
-  Mark worst = mark_of(this);
-  if (parts_.size() == 1) return worst;
-  for (const ComponentItem* const part : parts_) {
-    if (mark_of(part).look > worst.look) worst = mark_of(part);
+  Mark worst = item_mark(this);
+  if (stacked_items_.size() == 1) return worst;
+  for (const ComponentItem* const item : stacked_items_) {
+    if (item_mark(item).style > worst.style) worst = item_mark(item);
   }
   const auto count = std::ranges::count_if(
-      parts_, [&](const auto* part) { return mark_of(part).look == worst.look; });
-  const bool is_share = worst.look >= Mark::Look::little && worst.look <= Mark::Look::most;
+      stacked_items_, [&](const auto* item) { return item_mark(item).style == worst.style; });
+  const bool is_share =
+      worst.style >= Mark::Style::low_share && worst.style <= Mark::Style::high_share;
   if (is_share) return worst;
-  if (worst.look == Mark::Look::plain) return {};
+  if (worst.style == Mark::Style::normal) return {};
   if (!worst.caption.isEmpty()) {
     worst.caption = QCoreApplication::translate("Diagram", "%1 of %2 %3")
                         .arg(count)
-                        .arg(parts_.size())
+                        .arg(stacked_items_.size())
                         .arg(worst.caption);
   }
-  if (worst.look == Mark::Look::absent && count < std::ssize(parts_))
-    worst.look = Mark::Look::plain;
+  if (worst.style == Mark::Style::absent && count < std::ssize(stacked_items_))
+    worst.style = Mark::Style::normal;
   return worst;
 }
 
-void ComponentItem::paint_words(QPainter& painter, const Mark& mark, const QColor& color) const {
-  const double zoom = zoom_of(painter);
-  const QString count = parts_.size() > 1 ? QStringLiteral(" × %1").arg(parts_.size()) : QString();
-  const QString name = label_ + count;
-  QFont font = readable_font(TypeSize::text, Weight::usual, zoom, mark.caption.isEmpty() ? 32 : 22);
-  QFont small = readable_font(TypeSize::note, Weight::usual, zoom, 18);
-  const auto width_of = [](const QFont& in, const QString& words) {
-    return QFontMetricsF(in).horizontalAdvance(words);
+void ComponentItem::paint_label(QPainter& painter, const Mark& mark, const QColor& color) const {
+  const double zoom = painter_zoom(painter);
+  const QString count_suffix =
+      stacked_items_.size() > 1 ? QStringLiteral(" × %1").arg(stacked_items_.size()) : QString();
+  const QString name = label_ + count_suffix;
+  QFont font =
+      readable_font(FontSize::body, FontWeight::normal, zoom, mark.caption.isEmpty() ? 32 : 22);
+  QFont caption_font = readable_font(FontSize::caption, FontWeight::normal, zoom, 18);
+  const auto text_width = [](const QFont& text_font, const QString& label) {
+    return QFontMetricsF(text_font).horizontalAdvance(label);
   };
-  const QRectF beside = box().adjusted(44, 0, -4, 0);
-  const bool has_icon = zoom >= kNamesAlone && width_of(font, name) <= beside.width() &&
-                        width_of(small, mark.caption) <= beside.width();
-  const QRectF room = has_icon ? beside : box().adjusted(4, 0, -4, 0);
-  const auto shrink = [&](QFont& in, const QString& words, int least) {
-    const double fitting = in.pixelSize() * room.width() / std::max(1.0, width_of(in, words));
-    in.setPixelSize(std::clamp(static_cast<int>(fitting), least, in.pixelSize()));
+  const QRectF beside_icon = box().adjusted(44, 0, -4, 0);
+  const bool has_icon = zoom >= kMinDetailZoom && text_width(font, name) <= beside_icon.width() &&
+                        text_width(caption_font, mark.caption) <= beside_icon.width();
+  const QRectF text_box = has_icon ? beside_icon : box().adjusted(4, 0, -4, 0);
+  const auto shrink_to_fit = [&](QFont& text_font, const QString& label, int min_pixels) {
+    const double fitting_pixels =
+        text_font.pixelSize() * text_box.width() / std::max(1.0, text_width(text_font, label));
+    text_font.setPixelSize(
+        std::clamp(static_cast<int>(fitting_pixels), min_pixels, text_font.pixelSize()));
   };
-  shrink(font, name, font_of(TypeSize::note).pixelSize());
-  shrink(small, mark.caption, font_of(TypeSize::note).pixelSize());
+  shrink_to_fit(font, name, base_font(FontSize::caption).pixelSize());
+  shrink_to_fit(caption_font, mark.caption, base_font(FontSize::caption).pixelSize());
   const Qt::Alignment align = has_icon ? Qt::AlignLeft : Qt::AlignHCenter;
   if (has_icon) {
-    const QPixmap icon = icon_pixmap(icon_, color, 32);
+    const QPixmap icon = icon_pixmap(icon_name_, color, 32);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     painter.drawPixmap(QRectF(box().left() + 12, -12, 24, 24), icon, icon.rect());
   }
   painter.setPen(color);
   painter.setFont(font);
-  const double apart = mark.caption.isEmpty() ? 0.0 : 0.62 * small.pixelSize() + 1;
-  paint_text(painter, room.translated(0, -apart), name, align);
+  const double name_offset = mark.caption.isEmpty() ? 0.0 : 0.62 * caption_font.pixelSize() + 1;
+  paint_elided_text(painter, text_box.translated(0, -name_offset), name, align);
   if (mark.caption.isEmpty()) return;
-  painter.setFont(small);
-  paint_text(painter, room.translated(0, 0.62 * font.pixelSize() + 1), mark.caption, align);
+  painter.setFont(caption_font);
+  paint_elided_text(painter, text_box.translated(0, 0.62 * font.pixelSize() + 1), mark.caption,
+                    align);
 }
 
 void ComponentItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
-  const Mark mark = shown_mark();
-  const Colors colors = colors_of(mark.look, *theme_);
-  const bool is_gone = mark.look == Mark::Look::absent || mark.look == Mark::Look::away;
-  QPen frame(mark.look == Mark::Look::down ? colors.frame : theme_->edge, 1);
-  if (is_gone) frame.setDashPattern({4, 4});
+  const Mark mark = effective_mark();
+  const MarkColors colors = mark_colors(mark.style, *theme_);
+  const bool is_dashed =
+      mark.style == Mark::Style::absent || mark.style == Mark::Style::out_of_service;
+  QPen frame(mark.style == Mark::Style::down ? colors.frame : theme_->border, 1);
+  if (is_dashed) frame.setDashPattern({4, 4});
   painter->setPen(frame);
-  painter->setBrush(colors.ground);
-  const bool is_far = zoom_of(*painter) < kNoTexts;
-  for (int layer = parts_.size() > 1 ? 2 : 0; layer >= 0; --layer) {
+  painter->setBrush(colors.background);
+  const bool is_zoomed_out = painter_zoom(*painter) < kMinTextZoom;
+  for (int layer = stacked_items_.size() > 1 ? 2 : 0; layer >= 0; --layer) {
     const QRectF card = box().translated(4.0 * layer, -4.0 * layer);
-    is_far ? painter->drawRect(card) : painter->drawRoundedRect(card, kCorner, kCorner);
+    is_zoomed_out ? painter->drawRect(card)
+                  : painter->drawRoundedRect(card, kCornerRadius, kCornerRadius);
   }
-  if (!is_far) paint_words(*painter, mark, colors.text);
-  paint_sign(*painter, colors.sign, {box().right() - 15, box().top() + 3, 12, 12}, colors.text);
-  if ((option->state & QStyle::State_Selected) != 0) paint_ring(*painter, box(), *theme_);
+  if (!is_zoomed_out) paint_label(*painter, mark, colors.text);
+  paint_glyph(*painter, colors.sign, {box().right() - 15, box().top() + 3, 12, 12}, colors.text);
+  if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box(), *theme_);
 }
 
-bool ComponentItem::is_border(QPointF own) const {
-  constexpr double kBorder = 9.0;
-  return !box().adjusted(kBorder, kBorder, -kBorder, -kBorder).contains(own);
+bool ComponentItem::is_on_border(QPointF local_pos) const {
+  constexpr double kBorderWidth = 9.0;
+  return !box()
+              .adjusted(kBorderWidth, kBorderWidth, -kBorderWidth, -kBorderWidth)
+              .contains(local_pos);
 }
 
 void ComponentItem::hoverMoveEvent(QGraphicsSceneHoverEvent* event) {
-  const bool moves = (flags() & ItemIsMovable) != 0;
-  setCursor(!moves                    ? Qt::ArrowCursor
-            : is_border(event->pos()) ? Qt::CrossCursor
-                                      : Qt::OpenHandCursor);
+  const bool is_movable = (flags() & ItemIsMovable) != 0;
+  setCursor(!is_movable                  ? Qt::ArrowCursor
+            : is_on_border(event->pos()) ? Qt::CrossCursor
+                                         : Qt::OpenHandCursor);
 }
 
 QVariant ComponentItem::itemChange(GraphicsItemChange change, const QVariant& value) {
   if (change == ItemPositionHasChanged) {
-    for (EdgeItem* edge : edges) edge->follow();
-    for (AreaItem* area : areas) area->follow();
+    for (EdgeItem* edge : edges) edge->update_geometry();
+    for (AreaItem* area : areas) area->update_geometry();
   }
   return QGraphicsItem::itemChange(change, value);
 }

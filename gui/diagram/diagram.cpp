@@ -1,10 +1,10 @@
-// Makes the items of a diagram.
+// `Diagram`: creates the items for a table layout or a free layout.
 #include "gui/diagram/diagram.hpp"
 
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines::gui {
@@ -12,22 +12,23 @@ namespace {
 
 constexpr int kGroupMargin = 10;
 constexpr int kDomainMargin = 22;
-constexpr int kDomainStep = 14;
+constexpr int kDomainNestingMargin = 14;
 
-bool can_fail(const Topology& topology, std::size_t domain) {
-  const TopologyComponent& its = topology.components[domain];
-  return !its.settings || !its.failures().empty() || !its.needs.empty() || !its.domains.empty() ||
+bool domain_can_fail(const Topology& topology, std::size_t domain) {
+  const TopologyComponent& component = topology.components[domain];
+  return !component.settings || !component.failure_modes().empty() ||
+         !component.dependencies.empty() || !component.domains.empty() ||
          std::ranges::any_of(topology.faults, [&](const auto& f) { return f.component == domain; });
 }
 
 }  // namespace
 
-QString note_on(const TopologyGroup& group) {
+QString describe_redundancy(const TopologyGroup& group) {
   const auto members = static_cast<int>(group.all_members().size());
   const Policy* const policy = group.policy;
   if (policy == nullptr) return {};
-  const std::string& name = policy->record.name;
-  if (group.shard) return Diagram::tr("%1 shards").arg(group.shard->of);
+  const std::string& name = policy->schema.name;
+  if (group.shard) return Diagram::tr("%1 shards").arg(group.shard->shard_count);
   if (members == 1) return Diagram::tr("single");
   if (name == "primary_replica") {
     return members == 2 ? Diagram::tr("primary and copy")
@@ -37,95 +38,99 @@ QString note_on(const TopologyGroup& group) {
     const int active = std::min(members, static_cast<int>(group.settings.number_or("active", 1.0)));
     return Diagram::tr("%1 active, %2 standby").arg(active).arg(members - active);
   }
-  if (policy->beside || policy->buffers || group.settings.has("votes"))
-    return told(name).replace('_', ' ');
-  // A draft has no structure.
-  const bool is_written = name == "active_active" && group.settings.has("need");
-  const QString need =
-      is_written ? text(group.settings.at("need").text) : QString::number(group.structure.need);
+  if (policy->is_look_aside || policy->buffers_writes || group.settings.has("votes"))
+    return translate_message(name).replace('_', ' ');
+  // A draft topology has no computed `structure`, so prefer the `need` written in the file.
+  const bool has_explicit_need = name == "active_active" && group.settings.has("need");
+  const QString need = has_explicit_need ? to_qstring(group.settings.at("need").text)
+                                         : QString::number(group.structure.min_healthy);
   if (need == "all") return Diagram::tr("all %1 needed").arg(members);
   return Diagram::tr("%1 of %2 needed")
       .arg(need.isEmpty() ? QStringLiteral("1") : need)
       .arg(members);
 }
 
-QString icon_of(const Topology& topology, std::size_t component) {
+QString component_icon_name(const Topology& topology, std::size_t component) {
   const TopologyComponent& c = topology.components[component];
   if (c.kind == nullptr) return QStringLiteral("problem");
-  const bool stores =
+  const bool stores_data =
       c.name.starts_with("db") || std::ranges::any_of(topology.groups, [&](const auto& group) {
-        return group.policy != nullptr && group.policy->fed_by_streams &&
-               contains(group.members, Ref{false, component});
+        return group.policy != nullptr && group.policy->uses_replication_streams &&
+               contains(group.members, EntityRef{false, component});
       });
-  return stores && c.kind->record.name == "node" ? QStringLiteral("storage")
-                                                 : text(c.kind->record.name);
+  return stores_data && c.kind->schema.name == "node" ? QStringLiteral("storage")
+                                                      : to_qstring(c.kind->schema.name);
 }
 
-Diagram::Diagram(Hues hues, QObject* parent) : QGraphicsScene(parent), hues_(hues) {
+Diagram::Diagram(GroupColors group_colors, QObject* parent)
+    : QGraphicsScene(parent), group_colors_(group_colors) {
   connect(this, &QGraphicsScene::selectionChanged, this, [this] {
-    if (!rebuilding_) Q_EMIT names_selected(selected_names());
+    if (!is_updating_) Q_EMIT selection_changed(selected_names());
   });
 }
 
 Diagram::~Diagram() {
-  // The base class tells of changes when this one is gone already.
+  // ~QGraphicsScene emits selectionChanged, by which time this subclass is destroyed.
   disconnect(this, &QGraphicsScene::selectionChanged, this, nullptr);
 }
 
-void Diagram::draw(Drawn drawn) {
-  drawn_ = std::move(drawn);
-  std::erase_if(hue_of_, [&](const auto& known) {
-    return std::ranges::none_of(topology().groups,
-                                [&](const auto& g) { return text(g.whole_name()) == known.first; });
+void Diagram::set_content(DiagramContent content) {
+  content_ = std::move(content);
+  std::erase_if(color_index_by_group_, [&](const auto& entry) {
+    return std::ranges::none_of(topology().groups, [&](const auto& g) {
+      return to_qstring(g.declared_name()) == entry.first;
+    });
   });
   for (const TopologyGroup& group : topology().groups) {
-    if (hue_of_.contains(text(group.whole_name()))) continue;
-    std::vector<int> uses(theme_->groups.size());
-    for (const auto& [name, hue] : hue_of_) ++uses[hue];
-    hue_of_[text(group.whole_name())] =
-        static_cast<std::size_t>(std::ranges::min_element(uses) - uses.begin());
+    if (color_index_by_group_.contains(to_qstring(group.declared_name()))) continue;
+    std::vector<int> use_counts(theme_->group_colors.size());
+    for (const auto& [name, color_index] : color_index_by_group_) ++use_counts[color_index];
+    color_index_by_group_[to_qstring(group.declared_name())] =
+        static_cast<std::size_t>(std::ranges::min_element(use_counts) - use_counts.begin());
   }
   rebuild();
 }
 
 void Diagram::set_theme(const Theme& theme) {
-  theme_ = theme.dark ? &dark_theme() : &light_theme();
+  theme_ = theme.is_dark ? &dark_theme() : &light_theme();
   rebuild();
 }
 
 void Diagram::rebuild() {
-  rebuilding_ = true;
+  is_updating_ = true;
   const QStringList selected = selected_names();
   components_.clear();
   edges_.clear();
   areas_.clear();
-  stands_for_.clear();
-  of_many_.clear();
-  markings_.clear();
+  shared_area_by_name_.clear();
+  shared_area_marks_.clear();
+  overlays_.clear();
   clear();
-  by_index_.assign(topology().components.size(), nullptr);
-  table_ = is_table() ? table_of(topology(), open_) : Table{};
-  is_table() ? draw_table() : draw_free();
-  const double around = is_table() ? 16.0 : 1500.0;
-  setSceneRect(drawn().adjusted(-around, -around, around, around));
+  items_by_component_.assign(topology().components.size(), nullptr);
+  table_layout_ =
+      is_table_layout() ? compute_table_layout(topology(), expanded_keys_) : TableLayout{};
+  is_table_layout() ? build_table_layout() : build_free_layout();
+  const double margin = is_table_layout() ? 16.0 : 1500.0;
+  setSceneRect(content_rect().adjusted(-margin, -margin, margin, margin));
   set_selected(selected);
-  rebuilding_ = false;
-  if (selected_names() != selected) Q_EMIT names_selected(selected_names());
-  Q_EMIT drawn_anew();
+  is_updating_ = false;
+  if (selected_names() != selected) Q_EMIT selection_changed(selected_names());
+  Q_EMIT rebuilt();
 }
 
-ComponentItem* Diagram::add_component(std::size_t component, double width, QPointF at) {
+ComponentItem* Diagram::add_component(std::size_t component, double width, QPointF position) {
   const TopologyComponent& c = topology().components[component];
-  auto* item =
-      new ComponentItem(text(c.name), c.kind == nullptr ? QString() : text(c.kind->record.name),
-                        icon_of(topology(), component), width, theme_);
-  item->setPos(at);
+  auto* item = new ComponentItem(to_qstring(c.name),
+                                 c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name),
+                                 component_icon_name(topology(), component), width, theme_);
+  item->setPos(position);
   addItem(item);
-  return by_index_[component] = components_[item->name()] = item;
+  return items_by_component_[component] = components_[item->name()] = item;
 }
 
 void Diagram::add_edge(EdgeItem* edge, const Connection& connection) {
-  if (connection.kind == Connection::Kind::stream && contains(drawn_.never_reached, connection.to))
+  if (connection.kind == Connection::Kind::replication &&
+      contains(content_.unreachable_replicas, connection.to))
     edge->set_broken(tr("no write gets through: nothing joins the two"));
   addItem(edge);
   edges_.emplace(edge->name(), edge);
@@ -133,135 +138,154 @@ void Diagram::add_edge(EdgeItem* edge, const Connection& connection) {
 
 AreaItem* Diagram::add_group(std::size_t g) {
   const TopologyGroup& group = topology().groups[g];
-  const QString name = text(group.whole_name());
-  const QColor hue = hues_ == Hues::shown ? theme_->group(hue_of_[name]) : QColor();
-  auto* area = new AreaItem(name, {name, note_on(group)}, AreaItem::Kind::group, hue, theme_);
-  std::set<std::size_t> known;
-  for (const Ref member : group.all_members()) {
-    for (const std::size_t c : topology().leaves_of(member)) {
-      if (by_index_[c] != nullptr && known.insert(c).second) area->members.push_back(by_index_[c]);
+  const QString name = to_qstring(group.declared_name());
+  const QColor color = group_colors_ == GroupColors::distinct
+                           ? theme_->group_color(color_index_by_group_[name])
+                           : QColor();
+  auto* area =
+      new AreaItem(name, {name, describe_redundancy(group)}, AreaItem::Kind::group, color, theme_);
+  std::set<std::size_t> visited;
+  for (const EntityRef member : group.all_members()) {
+    for (const std::size_t c : topology().leaf_components(member)) {
+      if (items_by_component_[c] != nullptr && visited.insert(c).second)
+        area->members.push_back(items_by_component_[c]);
     }
   }
-  for (std::size_t shard = 0; group.shard && shard < group.shard->of; ++shard)
-    stands_for_[text(topology().groups[g + shard].name)] = name;
+  for (std::size_t shard = 0; group.shard && shard < group.shard->shard_count; ++shard)
+    shared_area_by_name_[to_qstring(topology().groups[g + shard].name)] = name;
   return areas_[name] = area;
 }
 
 AreaItem* Diagram::add_domain(std::size_t domain, const QString& title,
-                              const std::vector<std::size_t>& parts) {
-  const QString note = can_fail(topology(), domain) ? QString() : tr("never fails");
-  auto* area = new AreaItem(text(topology().components[domain].name), {title, note},
+                              const std::vector<std::size_t>& members) {
+  const QString note = domain_can_fail(topology(), domain) ? QString() : tr("never fails");
+  auto* area = new AreaItem(to_qstring(topology().components[domain].name), {title, note},
                             AreaItem::Kind::domain, {}, theme_);
-  for (const std::size_t c : parts) {
-    if (by_index_[c] != nullptr) area->members.push_back(by_index_[c]);
+  for (const std::size_t c : members) {
+    if (items_by_component_[c] != nullptr) area->members.push_back(items_by_component_[c]);
   }
   return areas_[area->name()] = area;
 }
 
-void Diagram::draw_table() {
-  for (const Table::Card& card : table_.cards) {
-    std::vector<ComponentItem*> parts;
-    for (const std::size_t c : card.parts)
-      parts.push_back(add_component(c, card.box.width, rect_of(card.box).center()));
-    if (parts.size() > 1) parts.front()->set_stack(text(card.name), parts);
+void Diagram::build_table_layout() {
+  for (const TableLayout::Card& card : table_layout_.cards) {
+    std::vector<ComponentItem*> items;
+    for (const std::size_t c : card.components)
+      items.push_back(add_component(c, card.box.width, to_qrect(card.box).center()));
+    if (items.size() > 1) items.front()->set_stack(to_qstring(card.name), items);
   }
   auto members = topology().members_by_domain();
-  for (const Table::Column& column : table_.columns) {
-    const bool many = column.domains.size() > 1;
-    const QString count = many ? QStringLiteral(" × %1").arg(column.domains.size()) : QString();
-    AreaItem* const area = add_domain(column.domains.front(), text(column.name) + count,
-                                      members[column.domains.front()]);
-    area->set_box(rect_of(column.box), 0.0, column.depth);
-    if (!column.key.empty()) area->set_fold(text(column.key), many ? Sign::closed : Sign::open);
+  for (const TableLayout::Column& column : table_layout_.columns) {
+    const bool is_collapsed = column.domains.size() > 1;
+    const QString count_suffix =
+        is_collapsed ? QStringLiteral(" × %1").arg(column.domains.size()) : QString();
+    AreaItem* const area =
+        add_domain(column.domains.front(), to_qstring(column.name) + count_suffix,
+                   members[column.domains.front()]);
+    area->set_table_box(to_qrect(column.box), 0.0, column.depth);
+    if (!column.collapse_key.empty())
+      area->set_collapse_key(to_qstring(column.collapse_key),
+                             is_collapsed ? Glyph::chevron_right : Glyph::chevron_down);
     for (const std::size_t d : column.domains)
-      stands_for_[text(topology().components[d].name)] = area->name();
+      shared_area_by_name_[to_qstring(topology().components[d].name)] = area->name();
     addItem(area);
   }
-  for (const Table::Row& row : table_.rows) {
+  for (const TableLayout::Row& row : table_layout_.rows) {
     if (!row.group) continue;
     AreaItem* const area = add_group(*row.group);
-    area->set_box(rect_of(row.box), table_.title_width, 0);
-    if (row.folds)
-      area->set_fold(text(row.key), open_.contains(row.key) ? Sign::open : Sign::closed);
+    area->set_table_box(to_qrect(row.box), table_layout_.title_width, 0);
+    if (row.is_collapsible)
+      area->set_collapse_key(to_qstring(row.key), expanded_keys_.contains(row.key)
+                                                      ? Glyph::chevron_down
+                                                      : Glyph::chevron_right);
     addItem(area);
-    if (!row.parts.empty()) continue;
+    if (!row.components.empty()) continue;
     QStringList names;
-    for (const ComponentItem* const member : first_of(area->members, 6)) names << member->name();
-    const QString words =
+    for (const ComponentItem* const member : first_n(area->members, 6)) names << member->name();
+    const QString label =
         tr("on %1").arg(names.join(", ") + (area->members.size() > 6 ? ", …" : ""));
-    const QRectF box = area->box().adjusted(table_.title_width, 0, -kSpace, 0);
-    addItem(new NoteItem(box, [this, box, words](QPainter& painter) {
-      painter.setFont(font_of(TypeSize::text));
-      painter.setPen(theme_->faint);
-      if (zoom_of(painter) >= kNamesAlone) paint_text(painter, box, words);
+    const QRectF box = area->box().adjusted(table_layout_.title_width, 0, -kSpacing, 0);
+    addItem(new OverlayItem(box, [this, box, label](QPainter& painter) {
+      painter.setFont(base_font(FontSize::body));
+      painter.setPen(theme_->muted_text);
+      if (painter_zoom(painter) >= kMinDetailZoom) paint_elided_text(painter, box, label);
     }));
   }
-  for (const Table::Inner& inner : table_.inners) {
-    AreaItem* const area = add_group(inner.group);
-    area->set_box(rect_of(inner.box), 0.0, 1);
+  for (const TableLayout::NestedGroup& nested : table_layout_.nested_groups) {
+    AreaItem* const area = add_group(nested.group);
+    area->set_table_box(to_qrect(nested.box), 0.0, 1);
     addItem(area);
   }
-  for (const Table::Line& line : table_.lines) {
-    auto* edge = new EdgeItem(text(line.connection.name), line.connection.kind, line.way, theme_);
-    if (line.implied) edge->set_implied();
-    add_edge(edge, line.connection);
+  for (const TableLayout::Edge& table_edge : table_layout_.edges) {
+    auto* edge = new EdgeItem(to_qstring(table_edge.connection.name), table_edge.connection.kind,
+                              table_edge.route, theme_);
+    if (table_edge.is_implied) edge->set_implied();
+    add_edge(edge, table_edge.connection);
   }
-  for (const Way& way : table_.flows) addItem(new EdgeItem({}, EdgeItem::Kind::chain, way, theme_));
+  for (const Polyline& route : table_layout_.flow_arrows)
+    addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
 }
 
-void Diagram::draw_free() {
+void Diagram::build_free_layout() {
   for (std::size_t c = 0; c < topology().components.size(); ++c) {
-    const auto at = drawn_.positions.find(topology().components[c].name);
-    if (at != drawn_.positions.end()) add_component(c, kCardWidth, {at->second.x, at->second.y});
+    const auto at = content_.positions.find(topology().components[c].name);
+    if (at != content_.positions.end())
+      add_component(c, kMinCardWidth, {at->second.x, at->second.y});
   }
-  std::vector<Connection> connections = connections_of(topology());
-  // Without links the services say who talks to whom.
-  if (!topology().networked()) append(connections, chains_of(topology()));
+  std::vector<Connection> connections = list_connections(topology());
+  // A topology without links shows the request paths of its services instead.
+  if (!topology().has_links()) append(connections, list_request_connections(topology()));
   for (const Connection& c : connections) {
-    if (by_index_[c.from] == nullptr || by_index_[c.to] == nullptr) continue;
-    add_edge(new EdgeItem(text(c.name), c.kind, by_index_[c.from], by_index_[c.to], theme_), c);
+    if (items_by_component_[c.from] == nullptr || items_by_component_[c.to] == nullptr) continue;
+    add_edge(new EdgeItem(to_qstring(c.name), c.kind, items_by_component_[c.from],
+                          items_by_component_[c.to], theme_),
+             c);
   }
-  const auto surround = [&](AreaItem* area, int margin) {
+  const auto add_around_members = [&](AreaItem* area, int margin) {
     if (area->members.empty()) {
       areas_.erase(area->name());
       delete area;
       return;
     }
     addItem(area);
-    area->set_margin(margin);
+    area->surround_members(margin);
   };
-  // A domain around others has a wider margin than they.
-  for (const auto& [domain, inside] : topology().members_by_domain()) {
-    const auto depth = std::ranges::count_if(
-        inside, [&](std::size_t c) { return topology().components[c].is(Part::domain); });
-    surround(add_domain(domain, text(topology().components[domain].own_name()), inside),
-             kDomainMargin + kDomainStep * std::min(static_cast<int>(depth), 3));
+  // A domain that contains other domains gets a wider margin, so that the frames nest.
+  for (const auto& [domain, members] : topology().members_by_domain()) {
+    const auto depth = std::ranges::count_if(members, [&](std::size_t c) {
+      return topology().components[c].has_network_role(NetworkRole::domain);
+    });
+    add_around_members(
+        add_domain(domain, to_qstring(topology().components[domain].short_name()), members),
+        kDomainMargin + kDomainNestingMargin * std::min(static_cast<int>(depth), 3));
   }
   for (std::size_t g = 0; g < topology().groups.size(); ++g) {
     const TopologyGroup& group = topology().groups[g];
-    if (group.shard && group.shard->number > 0) continue;
-    const bool of_groups = std::ranges::any_of(group.members, &Ref::group);
-    surround(add_group(g), kGroupMargin + (of_groups ? 8 : 0));
+    if (group.shard && group.shard->index > 0) continue;
+    const bool has_nested_groups = std::ranges::any_of(group.members, &EntityRef::is_group);
+    add_around_members(add_group(g), kGroupMargin + (has_nested_groups ? 8 : 0));
   }
 }
 
-void Diagram::toggle(const QString& key) {
-  const std::string own = utf8(key);
-  if (open_.erase(own) == 0) {
-    const bool of_row = !own.ends_with('*');
-    std::erase_if(open_, [&](const std::string& other) { return of_row && !other.ends_with('*'); });
-    open_.insert(own);
+void Diagram::toggle_expanded(const QString& key) {
+  const std::string utf8_key = to_utf8(key);
+  if (expanded_keys_.erase(utf8_key) == 0) {
+    const bool is_row_key = !utf8_key.ends_with('*');
+    std::erase_if(expanded_keys_,
+                  [&](const std::string& other) { return is_row_key && !other.ends_with('*'); });
+    expanded_keys_.insert(utf8_key);
   }
   rebuild();
 }
 
 void Diagram::reveal(const QString& name) {
   const ComponentItem* const item = component(name);
-  if (item == nullptr || item->shown_by()->parts().size() == 1) return;
-  const auto at = std::ranges::find(by_index_, item);
+  if (item == nullptr || item->stack_top()->stacked_items().size() == 1) return;
+  const auto at = std::ranges::find(items_by_component_, item);
   const std::size_t card =
-      table_.card_of[static_cast<std::size_t>(at - by_index_.begin())].value_or(0);
-  toggle(text(table_.rows[table_.cards[card].row].key));
+      table_layout_.card_by_component[static_cast<std::size_t>(at - items_by_component_.begin())]
+          .value_or(0);
+  toggle_expanded(to_qstring(table_layout_.rows[table_layout_.cards[card].row].key));
 }
 
 void Diagram::drawBackground(QPainter* painter, const QRectF& rect) {

@@ -9,11 +9,11 @@
 namespace nines::gui {
 namespace {
 
-constexpr double kLeastZoom = 0.08;
-constexpr double kMostZoom = 4.0;
-constexpr double kLeastFitted = 0.5;
-constexpr double kMostFitted = 1.25;
-constexpr double kAround = 16.0;
+constexpr double kMinZoom = 0.08;
+constexpr double kMaxZoom = 4.0;
+constexpr double kMinTableFitZoom = 0.5;
+constexpr double kMaxFitZoom = 1.25;
+constexpr double kFitMargin = 16.0;
 
 }  // namespace
 
@@ -25,35 +25,38 @@ DiagramView::DiagramView(Diagram& diagram, QWidget* parent)
   setViewportUpdateMode(QGraphicsView::SmartViewportUpdate);
   setOptimizationFlags(QGraphicsView::DontSavePainterState);
   setFrameShape(QFrame::NoFrame);
-  connect(&diagram_, &Diagram::drawn_anew, this, [this] {
-    const Qt::ScrollBarPolicy bars =
-        diagram_.is_table() ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff;
-    setHorizontalScrollBarPolicy(bars);
-    setVerticalScrollBarPolicy(bars);
-    if (follows_ && diagram_.is_table()) fit();
+  connect(&diagram_, &Diagram::rebuilt, this, [this] {
+    const Qt::ScrollBarPolicy scroll_bar_policy =
+        diagram_.is_table_layout() ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff;
+    setHorizontalScrollBarPolicy(scroll_bar_policy);
+    setVerticalScrollBarPolicy(scroll_bar_policy);
+    if (auto_fit_ && diagram_.is_table_layout()) fit();
   });
 }
 
-void DiagramView::fit_down_to(double least) {
-  const QRectF box = diagram_.drawn().adjusted(-kAround, -kAround, kAround, kAround);
-  // The room without scroll bars, so that these do not come and go for ever.
-  const double fitting = std::min((width() - 4) / box.width(), (height() - 4) / box.height());
-  const double wanted =
-      diagram_.drawn().isEmpty() ? 1.0 : std::clamp(fitting, least, kMostFitted * text_scale());
-  const bool is_other = wanted != zoom();
-  setTransform(QTransform::fromScale(wanted, wanted));
-  if (is_other || wanted <= fitting) centerOn(wanted <= fitting ? box.center() : box.topLeft());
-  Q_EMIT zoomed();
+void DiagramView::fit_with_min_zoom(double min_zoom) {
+  const QRectF box =
+      diagram_.content_rect().adjusted(-kFitMargin, -kFitMargin, kFitMargin, kFitMargin);
+  // Ignore the scroll bars when measuring, or they could appear and disappear in a loop.
+  const double fitting_zoom = std::min((width() - 4) / box.width(), (height() - 4) / box.height());
+  const double new_zoom = diagram_.content_rect().isEmpty()
+                              ? 1.0
+                              : std::clamp(fitting_zoom, min_zoom, kMaxFitZoom * text_scale());
+  const bool zoom_differs = new_zoom != zoom();
+  setTransform(QTransform::fromScale(new_zoom, new_zoom));
+  if (zoom_differs || new_zoom <= fitting_zoom)
+    centerOn(new_zoom <= fitting_zoom ? box.center() : box.topLeft());
+  Q_EMIT zoom_changed();
 }
 
 void DiagramView::fit() {
-  follows_ = true;
-  fit_down_to(diagram_.is_table() ? kLeastFitted : kLeastZoom);
+  auto_fit_ = true;
+  fit_with_min_zoom(diagram_.is_table_layout() ? kMinTableFitZoom : kMinZoom);
 }
 
-void DiagramView::show_all() {
-  fit_down_to(kLeastZoom);
-  follows_ = !diagram_.is_table() || zoom() >= kLeastFitted;
+void DiagramView::fit_all() {
+  fit_with_min_zoom(kMinZoom);
+  auto_fit_ = !diagram_.is_table_layout() || zoom() >= kMinTableFitZoom;
 }
 
 void DiagramView::resizeEvent(QResizeEvent* event) {
@@ -62,66 +65,66 @@ void DiagramView::resizeEvent(QResizeEvent* event) {
 }
 
 void DiagramView::zoom_by(double factor) {
-  const double by = std::clamp(zoom() * factor, kLeastZoom, kMostZoom) / zoom();
-  follows_ = false;
-  scale(by, by);
-  Q_EMIT zoomed();
+  const double clamped_factor = std::clamp(zoom() * factor, kMinZoom, kMaxZoom) / zoom();
+  auto_fit_ = false;
+  scale(clamped_factor, clamped_factor);
+  Q_EMIT zoom_changed();
 }
 
-/// The wheel scrolls a table that is higher than the window; with Ctrl it zooms.
+/// The wheel zooms, but scrolls a fitted table that is taller than the view unless Ctrl is held.
 void DiagramView::wheelEvent(QWheelEvent* event) {
-  const bool scrolls = follows_ && diagram_.is_table() &&
-                       verticalScrollBar()->maximum() > verticalScrollBar()->minimum() &&
-                       !event->modifiers().testFlag(Qt::ControlModifier);
-  if (scrolls || event->modifiers().testAnyFlags(Qt::ShiftModifier | Qt::AltModifier))
+  const bool should_scroll = auto_fit_ && diagram_.is_table_layout() &&
+                             verticalScrollBar()->maximum() > verticalScrollBar()->minimum() &&
+                             !event->modifiers().testFlag(Qt::ControlModifier);
+  if (should_scroll || event->modifiers().testAnyFlags(Qt::ShiftModifier | Qt::AltModifier))
     return QGraphicsView::wheelEvent(event);
   zoom_by(std::pow(1.0015, event->angleDelta().y()));
   event->accept();
 }
 
-void DiagramView::show_thing(const QString& name) {
+void DiagramView::select_and_show(const QString& name) {
   diagram_.select({name});
   const QList<QGraphicsItem*> items = diagram_.selectedItems();
   if (!items.isEmpty()) ensureVisible(items.front(), 60, 60);
 }
 
-bool DiagramView::pans(const QMouseEvent& event) {
+bool DiagramView::starts_pan(const QMouseEvent& event) {
   return event.button() == Qt::MiddleButton ||
          (event.button() == Qt::LeftButton && event.modifiers().testFlag(Qt::AltModifier));
 }
 
-bool DiagramView::toggle_at(QPoint position) {
+bool DiagramView::toggle_expanded_at(QPoint position) {
   const auto* const area = qgraphicsitem_cast<AreaItem*>(itemAt(position));
-  if (area == nullptr || area->fold().isEmpty() ||
+  if (area == nullptr || area->collapse_key().isEmpty() ||
       !area->title_box().contains(mapToScene(position)))
     return false;
-  diagram_.toggle(QString(area->fold()));
+  diagram_.toggle_expanded(QString(area->collapse_key()));
   return true;
 }
 
 void DiagramView::mousePressEvent(QMouseEvent* event) {
-  if (!pans(*event)) return QGraphicsView::mousePressEvent(event);
-  pan_from_ = event->pos();
+  if (!starts_pan(*event)) return QGraphicsView::mousePressEvent(event);
+  last_pan_pos_ = event->pos();
   viewport()->setCursor(Qt::ClosedHandCursor);
 }
 
 void DiagramView::mouseMoveEvent(QMouseEvent* event) {
-  if (!pan_from_) return QGraphicsView::mouseMoveEvent(event);
-  const QPoint by = event->pos() - *pan_from_;
-  pan_from_ = event->pos();
-  follows_ = false;
-  horizontalScrollBar()->setValue(horizontalScrollBar()->value() - by.x());
-  verticalScrollBar()->setValue(verticalScrollBar()->value() - by.y());
+  if (!last_pan_pos_) return QGraphicsView::mouseMoveEvent(event);
+  const QPoint delta = event->pos() - *last_pan_pos_;
+  last_pan_pos_ = event->pos();
+  auto_fit_ = false;
+  horizontalScrollBar()->setValue(horizontalScrollBar()->value() - delta.x());
+  verticalScrollBar()->setValue(verticalScrollBar()->value() - delta.y());
 }
 
 void DiagramView::mouseReleaseEvent(QMouseEvent* event) {
-  if (std::exchange(pan_from_, std::nullopt)) return viewport()->unsetCursor();
+  if (std::exchange(last_pan_pos_, std::nullopt)) return viewport()->unsetCursor();
   QGraphicsView::mouseReleaseEvent(event);
   if (event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier)
-    toggle_at(event->pos());
+    toggle_expanded_at(event->pos());
 }
 
-/// Opens a stack; that of a row without a title has no other way.
+/// A double click expands a stack. This is the only way to do so in a row without a title.
 void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
   const auto* const item = qgraphicsitem_cast<ComponentItem*>(itemAt(event->pos()));
   if (item != nullptr) diagram_.reveal(QString(item->name()));

@@ -1,4 +1,4 @@
-// The window onto a diagram: fit, zoom, pan, and stacks that open.
+// A view of a `Diagram` that can fit, zoom and pan, and expand stacks on a click.
 #pragma once
 
 #include <QGraphicsView>
@@ -12,21 +12,21 @@ class DiagramView : public QGraphicsView {
  public:
   explicit DiagramView(Diagram& diagram, QWidget* parent = nullptr);
 
-  /// As large as fits, but never too small to be read: a large table is scrolled. The view goes on
-  /// fitting until somebody zooms or pans.
+  /// Zooms to fit, but keeps a table readable and scrolls it instead. The view then keeps fitting
+  /// automatically until the user zooms or pans.
   void fit();
-  /// The same, unless somebody has zoomed or panned.
+  /// Calls `fit()` unless the user has zoomed or panned.
   void refit() {
-    if (follows_) fit();
+    if (auto_fit_) fit();
   }
-  /// All of it, however small.
-  void show_all();
+  /// Zooms to show the whole diagram, even if its text becomes unreadable.
+  void fit_all();
   void zoom_by(double factor);
   double zoom() const { return transform().m11(); }
-  void show_thing(const QString& name);
+  void select_and_show(const QString& name);
 
  Q_SIGNALS:
-  void zoomed();
+  void zoom_changed();
 
  protected:
   void wheelEvent(QWheelEvent* event) override;
@@ -36,18 +36,18 @@ class DiagramView : public QGraphicsView {
   void mouseDoubleClickEvent(QMouseEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
 
-  static bool pans(const QMouseEvent& event);
-  bool is_panning() const { return pan_from_.has_value(); }
-  /// Opens or closes what is under a click on the title of a row or column. False: nothing is.
-  bool toggle_at(QPoint position);
-  void keep_view() { follows_ = false; }
+  static bool starts_pan(const QMouseEvent& event);
+  bool is_panning() const { return last_pan_pos_.has_value(); }
+  /// Expands or collapses the row or column titled at `position`. Returns false if there is none.
+  bool toggle_expanded_at(QPoint position);
+  void stop_auto_fit() { auto_fit_ = false; }
 
  private:
-  void fit_down_to(double least);
+  void fit_with_min_zoom(double min_zoom);
 
   Diagram& diagram_;
-  bool follows_ = true;
-  std::optional<QPoint> pan_from_;
+  bool auto_fit_ = true;
+  std::optional<QPoint> last_pan_pos_;
 };
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// What all items of a diagram paint alike.
+// Colours, fonts and painting helpers shared by all diagram items.
 #include <algorithm>
 #include <cmath>
 
@@ -6,87 +6,89 @@
 
 namespace nines::gui {
 
-Mark::Look look_of_step(std::size_t step) {
-  constexpr std::array kLooks{Mark::Look::plain, Mark::Look::little, Mark::Look::much,
-                              Mark::Look::most};
-  return kLooks.at(step);
+Mark::Style style_for_share_level(std::size_t level) {
+  constexpr std::array kStyles{Mark::Style::normal, Mark::Style::low_share,
+                               Mark::Style::medium_share, Mark::Style::high_share};
+  return kStyles.at(level);
 }
 
-Colors colors_of(Mark::Look look, const Theme& t) {
-  switch (look) {
-    case Mark::Look::plain:
+MarkColors mark_colors(Mark::Style style, const Theme& theme) {
+  switch (style) {
+    case Mark::Style::normal:
       break;
-    case Mark::Look::absent:
-      return {t.surface, t.faint, t.edge};
-    case Mark::Look::little:
-      return {t.shares[1], t.on_shares[1], t.shares[2]};
-    case Mark::Look::much:
-      return {t.shares[2], t.on_shares[2], t.shares[3]};
-    case Mark::Look::most:
-      return {t.shares[3], t.on_shares[3], t.shares[3]};
-    case Mark::Look::away:
-      return {t.away_ground, t.text, t.edge, Sign::away};
-    case Mark::Look::taking_over:
-      return {t.take_ground, t.text, t.take, Sign::taking_over};
-    case Mark::Look::warm:
-      return {t.warm_ground, t.text, t.warm, Sign::warning};
-    case Mark::Look::down:
-      return {t.bad, t.on_bad, t.bad, Sign::down};
+    case Mark::Style::absent:
+      return {theme.surface, theme.muted_text, theme.border};
+    case Mark::Style::low_share:
+      return {theme.heat_scale[1], theme.on_heat_scale[1], theme.heat_scale[2]};
+    case Mark::Style::medium_share:
+      return {theme.heat_scale[2], theme.on_heat_scale[2], theme.heat_scale[3]};
+    case Mark::Style::high_share:
+      return {theme.heat_scale[3], theme.on_heat_scale[3], theme.heat_scale[3]};
+    case Mark::Style::out_of_service:
+      return {theme.maintenance_fill, theme.text, theme.border, Glyph::pause};
+    case Mark::Style::failing_over:
+      return {theme.failover_fill, theme.text, theme.failover_border, Glyph::bent_arrow};
+    case Mark::Style::warning:
+      return {theme.warning_fill, theme.text, theme.warning, Glyph::warning};
+    case Mark::Style::down:
+      return {theme.bad, theme.on_bad, theme.bad, Glyph::cross};
   }
-  return {t.surface, t.text, t.edge};
+  return {theme.surface, theme.text, theme.border};
 }
 
-double zoom_of(const QPainter& painter) { return painter.worldTransform().m11(); }
+double painter_zoom(const QPainter& painter) { return painter.worldTransform().m11(); }
 
-QFont readable_font(TypeSize size, Weight weight, double zoom, int most) {
-  QFont font = font_of(size, weight);
-  const int wanted = static_cast<int>(std::lround(scaled_font(TypeSize::note).pixelSize() / zoom));
-  font.setPixelSize(std::max(font.pixelSize(), std::min(wanted, most)));
+QFont readable_font(FontSize size, FontWeight weight, double zoom, int max_pixels) {
+  QFont font = base_font(size, weight);
+  const int legible_pixels =
+      static_cast<int>(std::lround(scaled_font(FontSize::caption).pixelSize() / zoom));
+  font.setPixelSize(std::max(font.pixelSize(), std::min(legible_pixels, max_pixels)));
   return font;
 }
 
 namespace {
 
-QFont pill_font(double zoom) { return readable_font(TypeSize::text, Weight::bold, zoom, 20); }
+QFont pill_font(double zoom) { return readable_font(FontSize::body, FontWeight::bold, zoom, 20); }
 
 }  // namespace
 
-QSizeF pill_size(const QString& words, double zoom) {
-  return {QFontMetricsF(pill_font(zoom)).horizontalAdvance(words) + 24, 28};
+QSizeF pill_size(const QString& label, double zoom) {
+  return {QFontMetricsF(pill_font(zoom)).horizontalAdvance(label) + 24, 28};
 }
 
-void paint_pill(QPainter& painter, QPointF middle, const QString& words, const QColor& ground,
-                const QColor& text) {
-  QRectF box({}, pill_size(words, zoom_of(painter)));
-  box.moveCenter(middle);
+void paint_pill(QPainter& painter, QPointF centre, const QString& label, const QColor& background,
+                const QColor& text_color) {
+  QRectF box({}, pill_size(label, painter_zoom(painter)));
+  box.moveCenter(centre);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(ground);
+  painter.setBrush(background);
   painter.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-  painter.setFont(pill_font(zoom_of(painter)));
-  painter.setPen(text);
-  paint_text(painter, box, words, Qt::AlignHCenter);
+  painter.setFont(pill_font(painter_zoom(painter)));
+  painter.setPen(text_color);
+  paint_elided_text(painter, box, label, Qt::AlignHCenter);
 }
 
-void paint_ring(QPainter& painter, const QRectF& around, const Theme& theme) {
+void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& theme) {
   painter.setPen(QPen(theme.accent, 2));
   painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(around.adjusted(-4, -4, 4, 4), kGroupCorner, kGroupCorner);
+  painter.drawRoundedRect(box.adjusted(-4, -4, 4, 4), kGroupCornerRadius, kGroupCornerRadius);
 }
 
-void paint_text(QPainter& painter, const QRectF& box, const QString& words, Qt::Alignment align) {
+void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
+                       Qt::Alignment align) {
   const QFontMetricsF metrics(painter.font());
-  QString shown = words;
-  double width = metrics.horizontalAdvance(words);
+  QString elided = label;
+  double width = metrics.horizontalAdvance(label);
   if (width > box.width()) {
-    // Names differ at their end.
-    shown = metrics.elidedText(words, words.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle,
-                               box.width());
-    width = metrics.horizontalAdvance(shown);
+    // Elide a name in the middle, because names usually differ at the end.
+    elided = metrics.elidedText(label, label.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle,
+                                box.width());
+    width = metrics.horizontalAdvance(elided);
   }
-  const double room = align == Qt::AlignLeft ? 0.0 : box.width() - width;
-  painter.drawText(QPointF(box.left() + (align == Qt::AlignRight ? room : room / 2),
+  const double slack = align == Qt::AlignLeft ? 0.0 : box.width() - width;
+  painter.drawText(QPointF(box.left() + (align == Qt::AlignRight ? slack : slack / 2),
                            box.center().y() + 0.36 * painter.font().pixelSize()),
-                   shown);
+                   elided);
 }
 
 }  // namespace nines::gui

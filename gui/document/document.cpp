@@ -11,88 +11,94 @@
 namespace nines::gui {
 namespace {
 
-/// Turns each \r\n into \n, and returns whether there was one.
+/// Converts CRLF line endings to LF. Returns true if there were any.
 bool remove_carriage_returns(std::string& text) {
-  const std::size_t before = text.size();
-  for (std::size_t at = 0; (at = text.find("\r\n", at)) != std::string::npos;) text.erase(at, 1);
-  return text.size() != before;
+  const std::size_t old_size = text.size();
+  for (std::size_t pos = 0; (pos = text.find("\r\n", pos)) != std::string::npos;)
+    text.erase(pos, 1);
+  return text.size() != old_size;
 }
 
 }  // namespace
 
-/// A stretch of the text is replaced by another.
-class TextChange final : public QUndoCommand {
+/// An undo command that replaces one contiguous range of the text.
+class TextEditCommand final : public QUndoCommand {
  public:
-  TextChange(Document& document, const QString& what, const std::string& before,
-             const std::string& after, QString merge)
-      : document_(document), merge_(std::move(merge)) {
-    setText(what);
-    std::size_t head = 0;
-    while (head < before.size() && head < after.size() && before[head] == after[head]) ++head;
-    std::size_t tail = 0;
-    while (tail < before.size() - head && tail < after.size() - head &&
-           before[before.size() - 1 - tail] == after[after.size() - 1 - tail]) {
-      ++tail;
+  TextEditCommand(Document& document, const QString& description, const std::string& before,
+                  const std::string& after, QString merge_key)
+      : document_(document), merge_key_(std::move(merge_key)) {
+    setText(description);
+    std::size_t prefix_length = 0;
+    while (prefix_length < before.size() && prefix_length < after.size() &&
+           before[prefix_length] == after[prefix_length])
+      ++prefix_length;
+    std::size_t suffix_length = 0;
+    while (suffix_length < before.size() - prefix_length &&
+           suffix_length < after.size() - prefix_length &&
+           before[before.size() - 1 - suffix_length] == after[after.size() - 1 - suffix_length]) {
+      ++suffix_length;
     }
-    at_ = head;
-    removed_ = before.substr(head, before.size() - head - tail);
-    added_ = after.substr(head, after.size() - head - tail);
-    done_ms_ = document.now_ms();
+    offset_ = prefix_length;
+    removed_ = before.substr(prefix_length, before.size() - prefix_length - suffix_length);
+    added_ = after.substr(prefix_length, after.size() - prefix_length - suffix_length);
+    timestamp_ms_ = document.now_ms();
   }
 
-  int id() const override { return merge_.isEmpty() ? -1 : 1; }
+  int id() const override { return merge_key_.isEmpty() ? -1 : 1; }
 
   bool mergeWith(const QUndoCommand* other) override {
-    const auto& next = *static_cast<const TextChange*>(other);
-    if (next.merge_ != merge_) return false;
-    constexpr qint64 kPause_ms = 1500;
-    if (next.done_ms_ - done_ms_ > kPause_ms) return false;
-    if (merge_ == kTyping) {
-      // One word after the other; a blank or a new line begins another command. Letters that are
-      // deleted one after the other come back together.
-      const bool goes_on = next.removed_.empty() && next.at_ == at_ + added_.size() &&
-                           !added_.empty() && next.added_.find_first_of(" \n") == std::string::npos;
-      const bool deletes_on = added_.empty() && next.added_.empty() && next.at_ <= at_ + 1 &&
-                              next.at_ + next.removed_.size() + 1 >= at_;
-      if (!goes_on && !deletes_on) return false;
+    const auto& next = *static_cast<const TextEditCommand*>(other);
+    if (next.merge_key_ != merge_key_) return false;
+    constexpr qint64 kMergeWindow_ms = 1500;
+    if (next.timestamp_ms_ - timestamp_ms_ > kMergeWindow_ms) return false;
+    if (merge_key_ == kTypingMergeKey) {
+      // Typing merges word by word: a space or newline starts a new command. Consecutive deletions
+      // merge too.
+      const bool continues_word = next.removed_.empty() &&
+                                  next.offset_ == offset_ + added_.size() && !added_.empty() &&
+                                  next.added_.find_first_of(" \n") == std::string::npos;
+      const bool continues_deletion = added_.empty() && next.added_.empty() &&
+                                      next.offset_ <= offset_ + 1 &&
+                                      next.offset_ + next.removed_.size() + 1 >= offset_;
+      if (!continues_word && !continues_deletion) return false;
     }
-    // From before this to after that: both are known, since that has just been done.
+    // `next` is already applied, so undo both commands on a copy and diff it against the text.
     const std::string after = document_.text();
-    std::string between = after;
-    between.replace(next.at_, next.added_.size(), next.removed_);
-    between.replace(at_, added_.size(), removed_);
-    const TextChange both(document_, text(), between, after, merge_);
-    at_ = both.at_;
-    removed_ = both.removed_;
-    added_ = both.added_;
+    std::string original = after;
+    original.replace(next.offset_, next.added_.size(), next.removed_);
+    original.replace(offset_, added_.size(), removed_);
+    const TextEditCommand merged(document_, text(), original, after, merge_key_);
+    offset_ = merged.offset_;
+    removed_ = merged.removed_;
+    added_ = merged.added_;
     setObsolete(removed_ == added_);
-    done_ms_ = next.done_ms_;
+    timestamp_ms_ = next.timestamp_ms_;
     return true;
   }
 
   void undo() override { splice(added_.size(), removed_); }
   void redo() override { splice(removed_.size(), added_); }
 
-  static constexpr const char* kTyping = "typing";
+  static constexpr const char* kTypingMergeKey = "typing";
 
  private:
-  void splice(std::size_t length, const std::string& by) {
+  void splice(std::size_t length, const std::string& replacement) {
     std::string text = document_.text();
-    text.replace(at_, length, by);
+    text.replace(offset_, length, replacement);
     document_.set_text(std::move(text));
   }
 
   Document& document_;
-  QString merge_;
-  std::size_t at_ = 0;
+  QString merge_key_;
+  std::size_t offset_ = 0;
   std::string removed_;
   std::string added_;
-  qint64 done_ms_ = 0;
+  qint64 timestamp_ms_ = 0;
 };
 
-Document::Document(QObject* parent) : QObject(parent), loaded_{Source("", "")} {
-  shown_ = std::make_shared<Topology>();
-  start_new();
+Document::Document(QObject* parent) : QObject(parent), loaded_{SourceText("", "")} {
+  displayed_topology_ = std::make_shared<Topology>();
+  new_document();
 }
 
 std::string Document::directory() const {
@@ -104,75 +110,76 @@ QString Document::name() const {
   return name_.isEmpty() ? tr("untitled") : name_;
 }
 
-void Document::put(std::string text, const QString& path, const QString& name, bool taken,
-                   Loaded* read) {
-  Q_EMIT opening();
+void Document::reset(std::string text, const QString& path, const QString& name,
+                     bool starts_modified, LoadResult* preloaded) {
+  Q_EMIT about_to_open();
   path_ = path;
-  on_disk_ = fingerprint();
+  saved_fingerprint_ = disk_fingerprint();
   name_ = name;
-  taken_ = taken;
-  shown_ = std::make_shared<Topology>();
-  stack_.clear();
-  stack_.setClean();
-  windows_lines_ = remove_carriage_returns(text);
-  const bool as_read = read != nullptr && !windows_lines_;
-  as_read ? show(std::move(*read)) : set_text(std::move(text));
+  starts_modified_ = starts_modified;
+  displayed_topology_ = std::make_shared<Topology>();
+  undo_stack_.clear();
+  undo_stack_.setClean();
+  uses_crlf_ = remove_carriage_returns(text);
+  const bool can_reuse_parse = preloaded != nullptr && !uses_crlf_;
+  can_reuse_parse ? set_load_result(std::move(*preloaded)) : set_text(std::move(text));
   Q_EMIT path_changed();
   Q_EMIT opened();
 }
 
-void Document::start_new() { put("", {}, {}, false); }
+void Document::new_document() { reset("", {}, {}, false); }
 
 void Document::open(const QString& path) {
-  const QString whole = QFileInfo(path).absoluteFilePath();
-  Loaded loaded = load_topology_file(whole.toStdString());
-  put(loaded.source.text(), whole, {}, false, &loaded);
+  const QString absolute_path = QFileInfo(path).absoluteFilePath();
+  LoadResult loaded = load_topology_file(absolute_path.toStdString());
+  reset(loaded.source.text(), absolute_path, {}, false, &loaded);
 }
 
-void Document::take(const QString& text, const QString& path, const QString& name,
-                    const QByteArray& based_on) {
-  put(text.toStdString(), path, name, true);
-  on_disk_ = based_on;
+void Document::open_unsaved(const QString& text, const QString& path, const QString& name,
+                            const QByteArray& base_fingerprint) {
+  reset(text.toStdString(), path, name, true);
+  saved_fingerprint_ = base_fingerprint;
 }
 
 void Document::reload() {
-  // Before the file is read, so that a change in between is noticed later.
-  const QByteArray now = fingerprint();
-  std::string read = load_topology_file(path_.toStdString()).source.text();
-  windows_lines_ = remove_carriage_returns(read);
-  if (read != text()) stack_.push(new TextChange(*this, tr("Reload"), text(), read, {}));
-  on_disk_ = now;
-  taken_ = false;
-  stack_.setClean();
+  // Hash the file before reading it, so that a write in between is detected later.
+  const QByteArray current_fingerprint = disk_fingerprint();
+  std::string file_text = load_topology_file(path_.toStdString()).source.text();
+  uses_crlf_ = remove_carriage_returns(file_text);
+  if (file_text != text())
+    undo_stack_.push(new TextEditCommand(*this, tr("Reload"), text(), file_text, {}));
+  saved_fingerprint_ = current_fingerprint;
+  starts_modified_ = false;
+  undo_stack_.setClean();
   Q_EMIT path_changed();
 }
 
-void Document::copy(const QString& text, const QString& name) {
-  put(text.toStdString(), {}, name, false);
+void Document::open_copy(const QString& text, const QString& name) {
+  reset(text.toStdString(), {}, name, false);
 }
 
 void Document::save(const QString& path) {
   QSaveFile file(path);
   std::string out = text();
-  if (windows_lines_) {
-    for (std::size_t at = 0; (at = out.find('\n', at)) != std::string::npos; at += 2) {
-      out.insert(at, 1, '\r');
+  if (uses_crlf_) {
+    for (std::size_t pos = 0; (pos = out.find('\n', pos)) != std::string::npos; pos += 2) {
+      out.insert(pos, 1, '\r');
     }
   }
   const auto size = static_cast<qint64>(out.size());
   if (!file.open(QIODevice::WriteOnly) || file.write(out.data(), size) != size || !file.commit()) {
     throw std::runtime_error((path + ": " + file.errorString()).toStdString());
   }
-  const std::string before = directory();
+  const std::string old_directory = directory();
   path_ = QFileInfo(path).absoluteFilePath();
-  on_disk_ = fingerprint();
-  taken_ = false;
-  stack_.setClean();
-  if (directory() != before) set_text(text());  // files that it names are looked up beside it
+  saved_fingerprint_ = disk_fingerprint();
+  starts_modified_ = false;
+  undo_stack_.setClean();
+  if (directory() != old_directory) set_text(text());  // relative paths resolve differently now
   Q_EMIT path_changed();
 }
 
-QByteArray Document::fingerprint() const {
+QByteArray Document::disk_fingerprint() const {
   QFile file(path_);
   if (path_.isEmpty() || !file.open(QIODevice::ReadOnly)) return {};
   QCryptographicHash hash(QCryptographicHash::Sha256);
@@ -180,46 +187,48 @@ QByteArray Document::fingerprint() const {
   return hash.result();
 }
 
-bool Document::is_changed_outside() const {
-  const QByteArray now = fingerprint();
-  return !now.isEmpty() && now != on_disk_;
+bool Document::is_modified_on_disk() const {
+  const QByteArray current_fingerprint = disk_fingerprint();
+  return !current_fingerprint.isEmpty() && current_fingerprint != saved_fingerprint_;
 }
 
-bool Document::change(const QString& what, const std::function<bool(DocumentEdit&)>& edit,
-                      const QString& merge) {
-  DocumentEdit change(text());
-  if (!change.readable() || !edit(change) || !change.readable()) {
-    Q_EMIT refused(what);
+bool Document::apply_edit(const QString& description,
+                          const std::function<bool(DocumentEdit&)>& edit,
+                          const QString& merge_key) {
+  DocumentEdit edited(text());
+  if (!edited.is_valid_yaml() || !edit(edited) || !edited.is_valid_yaml()) {
+    Q_EMIT edit_rejected(description);
     return false;
   }
-  if (change.text() == text()) return false;
-  stack_.push(new TextChange(*this, what, text(), change.text(), merge));
+  if (edited.text() == text()) return false;
+  undo_stack_.push(new TextEditCommand(*this, description, text(), edited.text(), merge_key));
   return true;
 }
 
-void Document::type(const std::string& typed) {
-  if (typed == text()) return;
-  stack_.push(new TextChange(*this, tr("Typing"), text(), typed, TextChange::kTyping));
+void Document::set_typed_text(const std::string& typed_text) {
+  if (typed_text == text()) return;
+  undo_stack_.push(new TextEditCommand(*this, tr("Typing"), text(), typed_text,
+                                       TextEditCommand::kTypingMergeKey));
 }
 
 void Document::set_text(std::string text) {
   const std::string file = path_.isEmpty() ? name().toStdString() : path_.toStdString();
-  show(load_topology(file, std::move(text), directory()));
+  set_load_result(load_topology(file, std::move(text), directory()));
 }
 
-void Document::show(Loaded loaded) {
+void Document::set_load_result(LoadResult loaded) {
   loaded_ = std::move(loaded);
-  const bool empty = loaded_.root.kind == Node::Kind::null &&
-                     loaded_.source.text().find_first_not_of(" \n") == std::string::npos;
-  readable_ = loaded_.root.kind == Node::Kind::map || empty;
+  const bool is_blank = loaded_.root.kind == YamlValue::Kind::null &&
+                        loaded_.source.text().find_first_not_of(" \n") == std::string::npos;
+  is_valid_yaml_ = loaded_.root.kind == YamlValue::Kind::map || is_blank;
   if (loaded_.topology) {
-    shown_ = loaded_.topology;
+    displayed_topology_ = loaded_.topology;
   } else if (loaded_.draft) {
-    shown_ = std::make_shared<const Topology>(*loaded_.draft);
-  } else if (empty) {
-    shown_ = std::make_shared<const Topology>();
+    displayed_topology_ = std::make_shared<const Topology>(*loaded_.draft);
+  } else if (is_blank) {
+    displayed_topology_ = std::make_shared<const Topology>();
   }
-  if (readable_) positions_ = positions_of(*shown_, loaded_.root);
+  if (is_valid_yaml_) positions_ = compute_positions(*displayed_topology_, loaded_.root);
   Q_EMIT changed();
 }
 

@@ -1,4 +1,5 @@
-// Document: the text that is edited, what it means, and how to undo every change of it.
+// The open topology file: its YAML text, the parsed result and the undo stack. Start here. The rest
+// of this folder is the text editor, the problem list, the file watcher and crash recovery.
 #pragma once
 
 #include <functional>
@@ -9,94 +10,92 @@
 #include <QString>
 #include <QUndoStack>
 
-#include "gui/editing/changes.hpp"
+#include "gui/editing/topology_edits.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 
-/// The text is all there is: canvas, forms and editor show what it says, and change it by commands
-/// on the undo stack.
+/// The text is the single source of truth. The canvas, forms and text editor display it, and change
+/// it only through undo commands.
 class Document final : public QObject {
   Q_OBJECT
  public:
   explicit Document(QObject* parent = nullptr);
 
-  /// An empty topology without a file.
-  void start_new();
-  /// Throws std::runtime_error, with the path and the system's words; then nothing has changed.
+  void new_document();
+  /// Opens a file. On failure, throws std::runtime_error (path and system error); nothing changes.
   void open(const QString& path);
-  /// A text that came from elsewhere, as a recovery: it has no file, or this one, and counts as
-  /// changed.
-  /// `based_on` is the `saved_fingerprint` that the text was made from.
-  void take(const QString& text, const QString& path, const QString& name,
-            const QByteArray& based_on = {});
-  /// A copy of what stays as it is, as of the library: nothing is lost until somebody changes it.
-  void copy(const QString& text, const QString& name);
+  /// Opens recovered or imported text, which counts as modified. `path` may be empty.
+  /// `base_fingerprint` is the `saved_fingerprint` of the file that the text was edited from.
+  void open_unsaved(const QString& text, const QString& path, const QString& name,
+                    const QByteArray& base_fingerprint = {});
+  /// Opens `text`, such as a library topology, with no file. It counts as unmodified until edited.
+  void open_copy(const QString& text, const QString& name);
   void save(const QString& path);
-  /// Another program has changed its file since it was read or saved here.
-  bool is_changed_outside() const;
-  /// Replaces the text with that of its file, as a step that can be undone. Throws like `open`.
+  bool is_modified_on_disk() const;
+  /// Replaces the text with the file's contents, as an undo command. Throws like `open`.
   void reload();
   /// Returns a hash of the file as it is now; empty if there is no file.
-  QByteArray fingerprint() const;
-  /// Returns the hash that the file had when it was last read or saved here.
-  const QByteArray& saved_fingerprint() const { return on_disk_; }
+  QByteArray disk_fingerprint() const;
+  /// Returns the hash that the file had when this document last read or saved it.
+  const QByteArray& saved_fingerprint() const { return saved_fingerprint_; }
 
   const std::string& text() const { return loaded_.source.text(); }
-  const Loaded& loaded() const { return loaded_; }
-  /// What there is to draw: of the text or, where that is no YAML at all, of the last that was.
-  const Topology& shown() const { return *shown_; }
+  const LoadResult& loaded() const { return loaded_; }
+  /// Returns the topology to draw: the current one or its draft, else the last that could be read.
+  const Topology& displayed_topology() const { return *displayed_topology_; }
   const std::map<std::string, Position>& positions() const { return positions_; }
-  Drawn drawn() const { return {shown_, positions_, loaded_.never_reached}; }
-  /// False while the text is no YAML: then only the text can be edited.
-  bool can_be_drawn() const { return readable_; }
-  /// The topology, if nothing is wrong with it.
-  const PreparedPtr& topology() const { return loaded_.topology; }
+  DiagramContent diagram_content() const {
+    return {displayed_topology_, positions_, loaded_.unreachable_replicas};
+  }
+  /// Returns false while the text does not parse. Only the text editor can change it then.
+  bool is_valid_yaml() const { return is_valid_yaml_; }
+  /// Returns the validated topology, or null if the text has errors.
+  const PreparedTopologyPtr& topology() const { return loaded_.topology; }
 
   const QString& path() const { return path_; }
   QString name() const;
-  bool is_changed() const { return !stack_.isClean() || taken_; }
-  QUndoStack& undo_stack() { return stack_; }
+  bool is_modified() const { return !undo_stack_.isClean() || starts_modified_; }
+  QUndoStack& undo_stack() { return undo_stack_; }
 
-  /// One change by drawing or by a form, as one command. False, and nothing has happened, where the
-  /// edit says so or changes nothing. Changes that name the same thing in `merge` become one.
-  bool change(const QString& what, const std::function<bool(DocumentEdit&)>& edit,
-              const QString& merge = {});
-  /// The text as somebody has typed it.
-  void type(const std::string& text);
-  /// Clock that decides whether a change follows another soon enough to join it. Tests replace it.
+  /// Runs `edit` as one undo command. Returns false, with no change, if `edit` fails or leaves the
+  /// text the same. Edits in quick succession with the same non-empty `merge_key` are merged.
+  bool apply_edit(const QString& description, const std::function<bool(DocumentEdit&)>& edit,
+                  const QString& merge_key = {});
+  /// Replaces the text with the text editor's contents, as an undo command.
+  void set_typed_text(const std::string& text);
+  /// The clock that decides whether two edits are close enough in time to merge. Tests replace it.
   std::function<qint64()> now_ms = [] { return QDeadlineTimer::current().deadline(); };
 
  Q_SIGNALS:
-  /// The text is another, and everything that follows from it.
+  /// Emitted after the text has changed and has been parsed again.
   void changed();
   void path_changed();
-  /// Another document is about to come.
-  void opening();
-  /// Another document is here.
+  void about_to_open();
+  /// Emitted after a different document has replaced the current one.
   void opened();
-  /// A change that the text as it is written does not allow.
-  void refused(const QString& what);
+  /// Emitted when an edit cannot be applied to the text as it is written.
+  void edit_rejected(const QString& description);
 
  private:
-  friend class TextChange;
+  friend class TextEditCommand;
   void set_text(std::string text);
-  /// `read`: what the text was read as, if it was.
-  void put(std::string text, const QString& path, const QString& name, bool taken,
-           Loaded* read = nullptr);
-  void show(Loaded loaded);
+  /// Replaces the document and clears the undo stack. `preloaded`, if not null, saves a parse.
+  void reset(std::string text, const QString& path, const QString& name, bool starts_modified,
+             LoadResult* preloaded = nullptr);
+  void set_load_result(LoadResult loaded);
   std::string directory() const;
 
-  Loaded loaded_;
-  std::shared_ptr<const Topology> shown_;
+  LoadResult loaded_;
+  std::shared_ptr<const Topology> displayed_topology_;
   std::map<std::string, Position> positions_;
-  bool readable_ = true;
-  bool taken_ = false;
-  bool windows_lines_ = false;  ///< the file ends its lines by \r\n
+  bool is_valid_yaml_ = true;
+  bool starts_modified_ = false;
+  bool uses_crlf_ = false;
   QString path_;
-  QByteArray on_disk_;
+  QByteArray saved_fingerprint_;
   QString name_;
-  QUndoStack stack_;
+  QUndoStack undo_stack_;
 };
 
 }  // namespace nines::gui

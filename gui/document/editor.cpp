@@ -9,22 +9,22 @@
 #include <QTextBlock>
 #include <QToolTip>
 
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-class Margin final : public QWidget {
+class LineNumberMargin final : public QWidget {
  public:
-  explicit Margin(YamlEditor* editor) : QWidget(editor), editor_(*editor) {}
+  explicit LineNumberMargin(YamlEditor* editor) : QWidget(editor), editor_(*editor) {}
   QSize sizeHint() const override { return {editor_.margin_width(), 0}; }
 
  protected:
   void paintEvent(QPaintEvent* event) override { editor_.paint_margin(event); }
   bool event(QEvent* event) override {
     if (event->type() == QEvent::ToolTip) {
-      const auto* help = static_cast<QHelpEvent*>(event);
-      editor_.margin_asked(help->pos(), help->globalPos());
+      const auto* help_event = static_cast<QHelpEvent*>(event);
+      editor_.show_margin_tooltip(help_event->pos(), help_event->globalPos());
       return true;
     }
     return QWidget::event(event);
@@ -36,16 +36,16 @@ class Margin final : public QWidget {
 
 }  // namespace
 
-/// Comments, keys, numbers and quoted text.
+/// Highlights comments, keys, numbers and quoted strings.
 class YamlHighlighter final : public QSyntaxHighlighter {
  public:
   explicit YamlHighlighter(QTextDocument* document) : QSyntaxHighlighter(document) {}
   void set_theme(const Theme& theme) {
-    comment_.setForeground(theme.faint);
-    comment_.setFontItalic(true);
-    key_.setForeground(theme.accent);
-    number_.setForeground(theme.of(Role::third));
-    quoted_.setForeground(theme.of(Role::fourth));
+    comment_format_.setForeground(theme.muted_text);
+    comment_format_.setFontItalic(true);
+    key_format_.setForeground(theme.accent);
+    number_format_.setForeground(theme.color_of(SeriesColor::third));
+    quoted_format_.setForeground(theme.color_of(SeriesColor::fourth));
     rehighlight();
   }
 
@@ -56,30 +56,31 @@ class YamlHighlighter final : public QSyntaxHighlighter {
         R"((?<![\w.-])\d+(?:\.\d+)?(?:e-?\d+)?(?:[a-z%µ]\w*)?(?:/[a-z]+)?)");
     static const QRegularExpression quoted(R"("(?:[^"\\]|\\.)*"|'[^']*')");
     static const QRegularExpression comment(R"((?:^|\s)#.*$)");
-    const auto paint = [&](const QRegularExpression& what, const QTextCharFormat& how, int group) {
-      for (auto it = what.globalMatch(line); it.hasNext();) {
+    const auto highlight = [&](const QRegularExpression& pattern,
+                               const QTextCharFormat& char_format, int group) {
+      for (auto it = pattern.globalMatch(line); it.hasNext();) {
         const auto match = it.next();
         setFormat(static_cast<int>(match.capturedStart(group)),
-                  static_cast<int>(match.capturedLength(group)), how);
+                  static_cast<int>(match.capturedLength(group)), char_format);
       }
     };
-    paint(number, number_, 0);
-    paint(key, key_, 1);
-    paint(quoted, quoted_, 0);
-    paint(comment, comment_, 0);
+    highlight(number, number_format_, 0);
+    highlight(key, key_format_, 1);
+    highlight(quoted, quoted_format_, 0);
+    highlight(comment, comment_format_, 0);
   }
 
  private:
-  QTextCharFormat comment_, key_, number_, quoted_;
+  QTextCharFormat comment_format_, key_format_, number_format_, quoted_format_;
 };
 
 YamlEditor::YamlEditor(Document& document, QWidget* parent)
-    : QPlainTextEdit(parent), document_(document), margin_(new Margin(this)) {
+    : QPlainTextEdit(parent), document_(document), margin_(new LineNumberMargin(this)) {
   setObjectName("yaml");
   QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-  font.setPixelSize(scaled(12));
+  font.setPixelSize(scaled_px(12));
   setFont(font);
-  setUndoRedoEnabled(false);  // the document has its own
+  setUndoRedoEnabled(false);  // `Document` has its own undo stack
   setLineWrapMode(QPlainTextEdit::NoWrap);
   setTabChangesFocus(true);
   setFrameShape(QFrame::NoFrame);
@@ -92,29 +93,29 @@ YamlEditor::YamlEditor(Document& document, QWidget* parent)
             : margin_->update(0, rect.y(), margin_->width(), rect.height());
   });
   connect(this, &QPlainTextEdit::textChanged, this, [this] {
-    if (showing_) return;
-    showing_ = true;
-    document_.type(plain().toStdString());
-    showing_ = false;
-    show_problems();
+    if (is_syncing_) return;
+    is_syncing_ = true;
+    document_.set_typed_text(raw_text().toStdString());
+    is_syncing_ = false;
+    underline_problems();
   });
   connect(&document_, &Document::changed, this, [this] {
-    if (!showing_) show_document();
+    if (!is_syncing_) sync_from_document();
   });
   setViewportMargins(margin_width(), 0, 0, 0);
   retranslate();
-  show_document();
+  sync_from_document();
 }
 
 void YamlEditor::retranslate() {
   setAccessibleName(tr("Text of the topology, in YAML"));
-  show_problems();
+  underline_problems();
 }
 
 void YamlEditor::changeEvent(QEvent* event) {
   if (event->type() == QEvent::PaletteChange && highlighter_ != nullptr) {
     highlighter_->set_theme(theme_of(palette()));
-    show_problems();
+    underline_problems();
   }
   if (event->type() == QEvent::LanguageChange) retranslate();
   QPlainTextEdit::changeEvent(event);
@@ -129,12 +130,12 @@ bool YamlEditor::event(QEvent* event) {
     }
   }
   if (event->type() == QEvent::ToolTip) {
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const QPoint at = help->pos() - QPoint(margin_width(), 0);
-    const int position = cursorForPosition(at).position();
-    for (const Problem& p : problems_) {
-      if (position < p.begin || position > p.end) continue;
-      QToolTip::showText(help->globalPos(), p.text, this);
+    const auto* help_event = static_cast<QHelpEvent*>(event);
+    const QPoint text_pos = help_event->pos() - QPoint(margin_width(), 0);
+    const int position = cursorForPosition(text_pos).position();
+    for (const ErrorMarker& marker : markers_) {
+      if (position < marker.begin || position > marker.end) continue;
+      QToolTip::showText(help_event->globalPos(), marker.message, this);
       return true;
     }
   }
@@ -143,14 +144,14 @@ bool YamlEditor::event(QEvent* event) {
 
 void YamlEditor::keyPressEvent(QKeyEvent* event) {
   if (event->key() == Qt::Key_Return && event->modifiers() == Qt::NoModifier) {
-    // The next line begins below this one.
+    // Auto-indent: keep this line's indentation, plus one level after a trailing colon.
     const QString line = textCursor().block().text();
     qsizetype indent = 0;
     while (indent < line.size() && line[indent] == ' ') ++indent;
     indent = std::min<qsizetype>(indent, textCursor().positionInBlock());
-    QString more = "\n" + QString(indent, ' ');
-    if (line.trimmed().endsWith(':') && textCursor().atBlockEnd()) more += "  ";
-    insertPlainText(more);
+    QString inserted = "\n" + QString(indent, ' ');
+    if (line.trimmed().endsWith(':') && textCursor().atBlockEnd()) inserted += "  ";
+    insertPlainText(inserted);
     ensureCursorVisible();
     return;
   }
@@ -161,84 +162,85 @@ bool YamlEditor::canInsertFromMimeData(const QMimeData* source) const {
   return !source->hasUrls() && QPlainTextEdit::canInsertFromMimeData(source);
 }
 
-/// As it is: `toPlainText` turns blanks that do not break into others.
-QString YamlEditor::plain() const {
+/// Returns the exact text; `toPlainText` would turn non-breaking spaces into ordinary ones.
+QString YamlEditor::raw_text() const {
   return document()->toRawText().replace(QChar::ParagraphSeparator, '\n');
 }
 
-/// Brings the text to what the document says, touching only what differs, so that cursor and view
-/// stay where they are.
-void YamlEditor::show_document() {
-  showing_ = true;
-  const QString before = plain();
+/// Copies the document's text into the editor. Replaces only the range that differs, so that the
+/// cursor and the scroll position are kept.
+void YamlEditor::sync_from_document() {
+  is_syncing_ = true;
+  const QString before = raw_text();
   const QString after = QString::fromStdString(document_.text());
   if (before != after) {
-    qsizetype head = 0;
-    const qsizetype shorter = std::min(before.size(), after.size());
-    while (head < shorter && before[head] == after[head]) ++head;
-    qsizetype tail = 0;
-    while (tail < shorter - head &&
-           before[before.size() - 1 - tail] == after[after.size() - 1 - tail]) {
-      ++tail;
+    qsizetype prefix_length = 0;
+    const qsizetype min_length = std::min(before.size(), after.size());
+    while (prefix_length < min_length && before[prefix_length] == after[prefix_length])
+      ++prefix_length;
+    qsizetype suffix_length = 0;
+    while (suffix_length < min_length - prefix_length &&
+           before[before.size() - 1 - suffix_length] == after[after.size() - 1 - suffix_length]) {
+      ++suffix_length;
     }
     QTextCursor cursor(document());
-    cursor.setPosition(static_cast<int>(head));
-    cursor.setPosition(static_cast<int>(before.size() - tail), QTextCursor::KeepAnchor);
-    cursor.insertText(after.mid(head, after.size() - head - tail));
+    cursor.setPosition(static_cast<int>(prefix_length));
+    cursor.setPosition(static_cast<int>(before.size() - suffix_length), QTextCursor::KeepAnchor);
+    cursor.insertText(after.mid(prefix_length, after.size() - prefix_length - suffix_length));
   }
-  showing_ = false;
-  show_problems();
+  is_syncing_ = false;
+  underline_problems();
 }
 
-int YamlEditor::index_of(std::uint32_t offset) const {
+int YamlEditor::to_char_index(std::uint32_t byte_offset) const {
   const std::string& text = document_.text();
-  return static_cast<int>(
-      QString::fromUtf8(text.data(), static_cast<int>(std::min<std::size_t>(offset, text.size())))
-          .size());
+  return static_cast<int>(QString::fromUtf8(text.data(), static_cast<int>(std::min<std::size_t>(
+                                                             byte_offset, text.size())))
+                              .size());
 }
 
-void YamlEditor::show_problems() {
-  problems_.clear();
+void YamlEditor::underline_problems() {
+  markers_.clear();
   QList<QTextEdit::ExtraSelection> selections;
   const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.loaded().diagnostics) {
-    Problem p;
-    p.begin = index_of(d.place.begin);
-    p.end = std::max(p.begin + 1, index_of(d.place.end));
-    p.line = document()->findBlock(p.begin).blockNumber();
-    // Of a place over several lines the first.
-    const QTextBlock block = document()->findBlock(p.begin);
-    p.end = std::min(p.end, block.position() + std::max(1, block.length() - 1));
-    p.text = told(d.message);
-    if (!d.hint.empty()) p.text += "\n" + told(d.hint);
+  for (const Diagnostic& d : document_.loaded().errors) {
+    ErrorMarker marker;
+    marker.begin = to_char_index(d.span.begin);
+    marker.end = std::max(marker.begin + 1, to_char_index(d.span.end));
+    marker.line = document()->findBlock(marker.begin).blockNumber();
+    // Underline only the first line of a multi-line span.
+    const QTextBlock block = document()->findBlock(marker.begin);
+    marker.end = std::min(marker.end, block.position() + std::max(1, block.length() - 1));
+    marker.message = translate_message(d.message);
+    if (!d.hint.empty()) marker.message += "\n" + translate_message(d.hint);
     QTextEdit::ExtraSelection selection;
     selection.cursor = QTextCursor(document());
-    const int last = document()->characterCount() - 1;
-    selection.cursor.setPosition(std::min(p.begin, last));
-    selection.cursor.setPosition(std::min(p.end, last), QTextCursor::KeepAnchor);
+    const int last_index = document()->characterCount() - 1;
+    selection.cursor.setPosition(std::min(marker.begin, last_index));
+    selection.cursor.setPosition(std::min(marker.end, last_index), QTextCursor::KeepAnchor);
     selection.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
     selection.format.setUnderlineColor(theme.bad);
-    QColor ground = theme.bad;
-    ground.setAlpha(36);
-    selection.format.setBackground(ground);
+    QColor background = theme.bad;
+    background.setAlpha(36);
+    selection.format.setBackground(background);
     selections << selection;
-    problems_.push_back(std::move(p));
+    markers_.push_back(std::move(marker));
   }
   setExtraSelections(selections);
   margin_->update();
 }
 
-std::vector<int> YamlEditor::marked_lines() const {
+std::vector<int> YamlEditor::error_lines() const {
   std::vector<int> lines;
-  for (const Problem& p : problems_) lines.push_back(p.line + 1);
+  for (const ErrorMarker& marker : markers_) lines.push_back(marker.line + 1);
   return lines;
 }
 
-void YamlEditor::go_to(Place place) {
+void YamlEditor::select_span(SourceSpan span) {
   QTextCursor cursor(document());
-  const int last = document()->characterCount() - 1;
-  cursor.setPosition(std::min(index_of(place.begin), last));
-  cursor.setPosition(std::min(index_of(place.end), last), QTextCursor::KeepAnchor);
+  const int last_index = document()->characterCount() - 1;
+  cursor.setPosition(std::min(to_char_index(span.begin), last_index));
+  cursor.setPosition(std::min(to_char_index(span.end), last_index), QTextCursor::KeepAnchor);
   setTextCursor(cursor);
   centerCursor();
 }
@@ -257,18 +259,19 @@ void YamlEditor::resizeEvent(QResizeEvent* event) {
 void YamlEditor::paint_margin(QPaintEvent* event) {
   const Theme theme = theme_of(palette());
   QPainter painter(margin_);
-  painter.fillRect(event->rect(), theme.ground);
+  painter.fillRect(event->rect(), theme.background);
   painter.setFont(font());
   QTextBlock block = firstVisibleBlock();
   double top = blockBoundingGeometry(block).translated(contentOffset()).top();
   for (; block.isValid() && top <= event->rect().bottom(); block = block.next()) {
     const double height = blockBoundingRect(block).height();
-    painter.setPen(theme.faint);
+    painter.setPen(theme.muted_text);
     painter.drawText(QRectF(0, top, margin_->width() - 6, height),
                      Qt::AlignRight | Qt::AlignVCenter, QString::number(block.blockNumber() + 1));
-    const bool wrong = std::any_of(problems_.begin(), problems_.end(),
-                                   [&](const Problem& p) { return p.line == block.blockNumber(); });
-    if (wrong) {
+    const bool has_error =
+        std::any_of(markers_.begin(), markers_.end(),
+                    [&](const ErrorMarker& marker) { return marker.line == block.blockNumber(); });
+    if (has_error) {
       painter.setRenderHint(QPainter::Antialiasing);
       painter.setPen(Qt::NoPen);
       painter.setBrush(theme.bad);
@@ -278,13 +281,14 @@ void YamlEditor::paint_margin(QPaintEvent* event) {
   }
 }
 
-void YamlEditor::margin_asked(QPoint position, QPoint global) {
+void YamlEditor::show_margin_tooltip(QPoint position, QPoint global_pos) {
   const int line = cursorForPosition({0, position.y()}).blockNumber();
-  QStringList texts;
-  for (const Problem& p : problems_) {
-    if (p.line == line) texts << p.text;
+  QStringList messages;
+  for (const ErrorMarker& marker : markers_) {
+    if (marker.line == line) messages << marker.message;
   }
-  texts.isEmpty() ? QToolTip::hideText() : QToolTip::showText(global, texts.join('\n'), this);
+  messages.isEmpty() ? QToolTip::hideText()
+                     : QToolTip::showText(global_pos, messages.join('\n'), this);
 }
 
 }  // namespace nines::gui

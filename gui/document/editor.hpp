@@ -1,4 +1,4 @@
-// The text of the document, with its problems marked where they stand.
+// The YAML text editor, with syntax highlighting, line numbers and underlined errors.
 #pragma once
 
 #include <QPlainTextEdit>
@@ -16,40 +16,40 @@ class YamlEditor final : public QPlainTextEdit {
  public:
   explicit YamlEditor(Document& document, QWidget* parent = nullptr);
 
-  /// Lines, from 1, that have a mark in the margin.
-  std::vector<int> marked_lines() const;
-  /// Puts the cursor there, and shows it.
-  void go_to(Place place);
+  /// Returns the 1-based numbers of the lines that have an error marker in the margin.
+  std::vector<int> error_lines() const;
+  /// Selects `span` and scrolls it into view.
+  void select_span(SourceSpan span);
   void paint_margin(QPaintEvent* event);
   int margin_width() const;
-  void margin_asked(QPoint position, QPoint global);
+  void show_margin_tooltip(QPoint position, QPoint global_pos);
 
  protected:
   bool event(QEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
-  /// A file that is dropped is opened by the window.
+  /// Rejects dropped files, so that the main window opens them instead.
   bool canInsertFromMimeData(const QMimeData* source) const override;
 
  private:
-  QString plain() const;
-  void show_document();
-  void show_problems();
-  int index_of(std::uint32_t offset) const;
+  QString raw_text() const;
+  void sync_from_document();
+  void underline_problems();
+  int to_char_index(std::uint32_t byte_offset) const;
   void retranslate();
 
   Document& document_;
   QWidget* margin_;
   YamlHighlighter* highlighter_;
-  struct Problem {
-    int line = 0;  ///< from 0
+  struct ErrorMarker {
+    int line = 0;  ///< 0-based
     int begin = 0;
     int end = 0;
-    QString text;
+    QString message;
   };
-  std::vector<Problem> problems_;
-  bool showing_ = false;
+  std::vector<ErrorMarker> markers_;
+  bool is_syncing_ = false;
 };
 
 }  // namespace nines::gui

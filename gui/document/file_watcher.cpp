@@ -5,23 +5,23 @@
 namespace nines::gui {
 
 FileWatcher::FileWatcher(const Document& document) : document_(document) {
-  constexpr int kSettle_ms = 200;
-  settling_.setSingleShot(true);
-  settling_.setInterval(kSettle_ms);
-  connect(&document_, &Document::path_changed, this, &FileWatcher::watch);
-  connect(&watcher_, &QFileSystemWatcher::fileChanged, this, [this] { settling_.start(); });
-  // A busy folder must not postpone the signal indefinitely.
+  constexpr int kDebounce_ms = 200;
+  debounce_timer_.setSingleShot(true);
+  debounce_timer_.setInterval(kDebounce_ms);
+  connect(&document_, &Document::path_changed, this, &FileWatcher::watch_current_path);
+  connect(&watcher_, &QFileSystemWatcher::fileChanged, this, [this] { debounce_timer_.start(); });
+  // Do not restart the timer here: a busy folder must not postpone the signal indefinitely.
   connect(&watcher_, &QFileSystemWatcher::directoryChanged, this, [this] {
-    if (!settling_.isActive()) settling_.start();
+    if (!debounce_timer_.isActive()) debounce_timer_.start();
   });
-  connect(&settling_, &QTimer::timeout, this, [this] {
-    watch();
-    Q_EMIT touched();
+  connect(&debounce_timer_, &QTimer::timeout, this, [this] {
+    watch_current_path();
+    Q_EMIT file_touched();
   });
 }
 
-/// Watches the folder too: editors and git replace a file, which ends the watch on it.
-void FileWatcher::watch() {
+/// Watches the file and its folder. Editors and git replace a file, which ends the watch on it.
+void FileWatcher::watch_current_path() {
   const QStringList watched = watcher_.files() + watcher_.directories();
   if (!watched.isEmpty()) watcher_.removePaths(watched);
   if (document_.path().isEmpty()) return;

@@ -1,4 +1,4 @@
-// Notices when the file of a document may have been changed by another program.
+// Detects that another program may have changed the document's file.
 #pragma once
 
 #include <QFileSystemWatcher>
@@ -14,15 +14,15 @@ class FileWatcher final : public QObject {
   explicit FileWatcher(const Document& document);
 
  Q_SIGNALS:
-  /// The file or its folder was written to a moment ago, perhaps by this program.
-  void touched();
+  /// Emitted shortly after the file or its folder was written to, possibly by this program.
+  void file_touched();
 
  private:
-  void watch();
+  void watch_current_path();
 
   const Document& document_;
   QFileSystemWatcher watcher_;
-  QTimer settling_;  ///< lets the writer finish
+  QTimer debounce_timer_;  ///< gives the writing program time to finish
 };
 
 }  // namespace nines::gui

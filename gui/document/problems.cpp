@@ -2,64 +2,67 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/editing/next_step.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 
 Problems::Problems(Document& document) : document_(document) {
-  connect(&document_, &Document::changed, this, &Problems::find);
+  connect(&document_, &Document::changed, this, &Problems::refresh);
 }
 
-void Problems::find() {
-  constexpr std::size_t kMostMended = 12;  // each takes some readings of the whole document
-  task_.cancel();
-  mends_.clear();
-  all_ = document_.loaded().problems();
-  if (document_.text().find_first_not_of(" \n") == std::string::npos) all_.clear();
-  if (is_unfinished(next_step(document_.shown())))
-    std::erase_if(all_, [](const Diagnostic& d) { return d.unfinished; });
-  if (!all_.empty()) {
-    task_.start(
-        [this, loaded = document_.loaded(), all = all_](const std::atomic<bool>& cancelled) {
-          std::vector<std::optional<Mend>> mends;
-          for (const Diagnostic& problem : first_of(all, kMostMended)) {
-            if (!cancelled) mends.push_back(mend_of(loaded, problem));
-          }
-          return Task::Done([this, mends] {
-            mends_ = mends;
-            Q_EMIT changed();
-          });
-        });
+void Problems::refresh() {
+  constexpr std::size_t kMaxFixSearches = 12;  // each search parses the document several times
+  fix_search_task_.cancel();
+  fixes_.clear();
+  diagnostics_ = document_.loaded().errors_or_warnings();
+  if (document_.text().find_first_not_of(" \n") == std::string::npos) diagnostics_.clear();
+  if (is_unfinished(suggest_next_step(document_.displayed_topology())))
+    std::erase_if(diagnostics_, [](const Diagnostic& d) { return d.is_missing_section; });
+  if (!diagnostics_.empty()) {
+    fix_search_task_.start([this, loaded = document_.loaded(),
+                            problems = diagnostics_](const std::atomic<bool>& cancelled) {
+      std::vector<std::optional<QuickFix>> fixes;
+      for (const Diagnostic& problem : first_n(problems, kMaxFixSearches)) {
+        if (!cancelled) fixes.push_back(find_quick_fix(loaded, problem));
+      }
+      return BackgroundTask::Completion([this, fixes] {
+        fixes_ = fixes;
+        Q_EMIT changed();
+      });
+    });
   }
   Q_EMIT changed();
 }
 
-QString Problems::button_of(std::size_t problem) const {
+QString Problems::fix_label(std::size_t problem_index) const {
   if (is_busy()) return {};
-  const std::optional<Mend> mend = problem < mends_.size() ? mends_[problem] : std::nullopt;
-  if (!mend) return tr("Show it in the text");
-  constexpr qsizetype kLongest = 32;
-  const QString what =
-      text(mend->what).size() > kLongest ? text(mend->what).left(kLongest) + "…" : text(mend->what);
-  switch (mend->kind) {
-    case Mend::Kind::write:
-      return tr("Write %1").arg(what);
-    case Mend::Kind::link:
+  const std::optional<QuickFix> fix =
+      problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
+  if (!fix) return tr("Show it in the text");
+  constexpr qsizetype kMaxLabelLength = 32;
+  const QString subject = to_qstring(fix->subject).size() > kMaxLabelLength
+                              ? to_qstring(fix->subject).left(kMaxLabelLength) + "…"
+                              : to_qstring(fix->subject);
+  switch (fix->kind) {
+    case QuickFix::Kind::set_value:
+      return tr("Write %1").arg(subject);
+    case QuickFix::Kind::add_links:
       return tr("Link the others too");
-    case Mend::Kind::single:
+    case QuickFix::Kind::drop_failover:
       return tr("Make it single");
-    case Mend::Kind::take_out:
+    case QuickFix::Kind::remove_entry:
       break;
   }
-  return tr("Take out %1").arg(what);
+  return tr("Take out %1").arg(subject);
 }
 
-void Problems::mend(std::size_t problem) {
-  if (problem >= all_.size()) return;
-  const std::optional<Mend> mend = problem < mends_.size() ? mends_[problem] : std::nullopt;
-  if (!mend) return Q_EMIT show_in_text(problem);
-  document_.change(button_of(problem), [&](DocumentEdit& edit) {
-    return edit.replace(0, edit.text().size(), mend->text);
+void Problems::apply_fix(std::size_t problem_index) {
+  if (problem_index >= diagnostics_.size()) return;
+  const std::optional<QuickFix> fix =
+      problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
+  if (!fix) return Q_EMIT show_in_text_requested(problem_index);
+  document_.apply_edit(fix_label(problem_index), [&](DocumentEdit& edit) {
+    return edit.replace(0, edit.text().size(), fix->fixed_text);
   });
 }
 

@@ -1,8 +1,8 @@
-// The problems of a document, and their mends as these are found.
+// The document's errors or warnings, and the quick fixes that a background task finds for them.
 #pragma once
 
 #include "gui/document/document.hpp"
-#include "gui/editing/mends.hpp"
+#include "gui/editing/quick_fixes.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -12,25 +12,25 @@ class Problems final : public QObject {
  public:
   explicit Problems(Document& document);
 
-  /// Without those that only say what has not been drawn yet.
-  const std::vector<Diagnostic>& all() const { return all_; }
-  bool is_busy() const { return task_.running(); }
-  /// The words of its button; empty while its mend is looked for.
-  QString button_of(std::size_t problem) const;
-  /// One step of undo. A problem without a mend is shown in the text.
-  void mend(std::size_t problem);
+  /// Returns the problems, without "missing section" errors while the design is still unfinished.
+  const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
+  bool is_busy() const { return fix_search_task_.is_running(); }
+  /// Returns the label of a problem's fix button; empty while the search for fixes is running.
+  QString fix_label(std::size_t problem_index) const;
+  /// Applies the quick fix as one undo command. Without a fix, emits `show_in_text_requested`.
+  void apply_fix(std::size_t problem_index);
 
  Q_SIGNALS:
   void changed();
-  void show_in_text(std::size_t problem);
+  void show_in_text_requested(std::size_t problem_index);
 
  private:
-  void find();
+  void refresh();
 
   Document& document_;
-  Task task_;
-  std::vector<Diagnostic> all_;
-  std::vector<std::optional<Mend>> mends_;
+  BackgroundTask fix_search_task_;
+  std::vector<Diagnostic> diagnostics_;
+  std::vector<std::optional<QuickFix>> fixes_;
 };
 
 }  // namespace nines::gui

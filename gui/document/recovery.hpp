@@ -1,4 +1,4 @@
-// Recovery: what was not saved when the program ended without warning.
+// Crash recovery: saves snapshots of unsaved changes, and finds those left by an earlier crash.
 #pragma once
 
 #include <memory>
@@ -15,29 +15,29 @@ namespace nines::gui {
 class Recovery final : public QObject {
   Q_OBJECT
  public:
-  struct Left {
-    QString file;  ///< where it is kept
-    QString path;  ///< of the file that it was; empty: it had none
+  struct Snapshot {
+    QString snapshot_path;
+    QString document_path;  ///< empty if the document was never saved
     QString text;
-    QDateTime when;
-    QByteArray based_on;  ///< fingerprint of the file that was edited; empty: not known
+    QDateTime saved_at;
+    QByteArray base_fingerprint;  ///< hash of the file that was being edited; empty if unknown
   };
 
-  /// Keeps what is not saved of the document in a folder, a moment after each change.
+  /// Saves a snapshot of the modified document in `folder` shortly after each change.
   Recovery(Document& document, QString folder, QObject* parent = nullptr);
   ~Recovery() override;
 
-  /// What programs that are no longer running have left.
-  std::vector<Left> left() const;
-  static void forget(const Left& left);
-  void keep_now();
+  /// Returns the snapshots of instances that are no longer running, newest first.
+  std::vector<Snapshot> orphaned_snapshots() const;
+  static void discard(const Snapshot& snapshot);
+  void save_snapshot();
 
  private:
   Document& document_;
   QString folder_;
-  QString file_;
+  QString snapshot_path_;
   std::unique_ptr<QLockFile> lock_;
-  QTimer timer_;
+  QTimer autosave_timer_;
 };
 
 }  // namespace nines::gui

@@ -1,28 +1,29 @@
-// Alternatives to a design, and how two designs differ.
+// Builds what-if variants of a design, and lists the differences between two designs.
 #pragma once
 
 #include "topologies/loading/load.hpp"
 
 namespace nines {
 
-// Each has problems, and no topology, where the design does not allow it.
+// The `with…` functions return a result with no topology if the variant is not valid.
 
-/// A group that needs more members than are left needs all that are left.
-Loaded without_part(const Loaded& design, const std::string& name);
-Loaded with_one_more(const Loaded& design, const std::string& component);
-Loaded with_double_load(const Loaded& design);
-/// The components fail as a part of the catalogue does, and in no other way.
-Loaded with_catalogue_part(const Loaded& design, const std::vector<std::string>& components,
-                           const std::string& part);
+/// Removes `name`. If a group's `need` then exceeds its size, lowers `need` to that size.
+LoadResult without_element(const LoadResult& design, const std::string& name);
+LoadResult with_clone(const LoadResult& design, const std::string& component);
+LoadResult with_double_load(const LoadResult& design);
+/// Replaces the failure modes of `components` with those of a catalogue entry.
+LoadResult with_catalogue_entry(const LoadResult& design,
+                                const std::vector<std::string>& components,
+                                const std::string& entry_name);
 
-struct Alteration {
-  enum class Kind : unsigned char { gone, added, changed };
+struct DesignChange {
+  enum class Kind : unsigned char { removed, added, changed };
   Kind kind = Kind::changed;
-  std::vector<std::string> names;  ///< of components, groups or services that differ alike
-  std::string key = {};            ///< "failures disk mttf"
-  std::string before = {};         ///< empty: there was no such key
-  std::string after = {};
+  std::vector<std::string> names;  ///< the components, groups or services with this difference
+  std::string key = {};            ///< space-separated path, e.g. "failures disk mttf"
+  std::string old_value = {};      ///< empty if the key was not set
+  std::string new_value = {};
 };
-std::vector<Alteration> alterations(const Topology& from, const Topology& to);
+std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to);
 
 }  // namespace nines

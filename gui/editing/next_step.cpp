@@ -3,20 +3,20 @@
 #include <algorithm>
 #include <set>
 
-#include "gui/editing/building.hpp"
+#include "gui/editing/compound_edits.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {
 namespace {
 
-bool never_fails(const TopologyComponent& c) { return c.settings && c.failures().empty(); }
+bool never_fails(const TopologyComponent& c) { return c.settings && c.failure_modes().empty(); }
 
-/// The domains of a design in which no domain fails and no fault is scripted.
-std::vector<std::string> racks_that_never_fail(const Topology& shown) {
+/// Returns all domain names if no domain can fail and no fault is scripted; otherwise nothing.
+std::vector<std::string> infallible_domains(const Topology& topology) {
   std::vector<std::string> names;
-  for (const TopologyComponent& c : shown.components) {
-    if (!c.is(Part::domain)) continue;
-    if (!never_fails(c) || !c.needs.empty() || !shown.faults.empty()) return {};
+  for (const TopologyComponent& c : topology.components) {
+    if (!c.has_network_role(NetworkRole::domain)) continue;
+    if (!never_fails(c) || !c.dependencies.empty() || !topology.faults.empty()) return {};
     names.push_back(c.name);
   }
   return names;
@@ -25,102 +25,107 @@ std::vector<std::string> racks_that_never_fail(const Topology& shown) {
 bool set_failures(DocumentEdit& edit, const std::vector<std::string>& names, const char* failures) {
   std::set<KeyPath> paths;
   for (const std::string& name : names) {
-    if (const auto at = written_at(edit.root(), name))
-      paths.insert({at->section, at->key, "failures"});
+    if (const auto location = locate_entry(edit.root(), name))
+      paths.insert({location->section, location->key, "failures"});
   }
   return std::ranges::all_of(paths, [&](const KeyPath& path) { return edit.set(path, failures); });
 }
 
-/// A position beside all others, for a document that has positions.
-Position beside_all(const DocumentEdit& edit, double side) {
+/// Returns a position to the right (`direction` = 1) or left (-1) of all positioned components.
+Position position_beside_all(const DocumentEdit& edit, double direction) {
   Position outermost;
-  for (const auto& [name, at] : written_positions(edit.root())) {
-    if (side * at.x >= side * outermost.x) outermost = at;
+  for (const auto& [name, position] : read_layout_positions(edit.root())) {
+    if (direction * position.x >= direction * outermost.x) outermost = position;
   }
-  return {outermost.x + side * 180.0, outermost.y};
+  return {outermost.x + direction * 180.0, outermost.y};
 }
 
 bool add_server(DocumentEdit& edit) {
-  return add_component(edit, free_name(edit.root(), "server"),
-                       std::string("{kind: node, failures: ") + kServerFailures + "}",
-                       beside_all(edit, 1.0));
+  return add_component(edit, unused_name(edit.root(), "server"),
+                       std::string("{kind: node, failures: ") + kDefaultServerFailures + "}",
+                       position_beside_all(edit, 1.0));
 }
 
-/// One group for each name that servers share.
-bool group_servers(DocumentEdit& edit, const Topology& shown) {
+/// Puts the servers into one `active_active` group for each name stem, such as "web".
+bool group_servers(DocumentEdit& edit, const Topology& topology) {
   std::vector<std::pair<std::string, std::vector<std::string>>> groups;
-  const bool has_servers =
-      std::ranges::any_of(shown.components, [](const auto& c) { return c.is(Part::end_point); });
-  for (const TopologyComponent& c : shown.components) {
-    if (has_servers ? !c.is(Part::end_point) : !c.in_graph() || c.is(Part::client)) continue;
-    const std::string stem = stem_of(c.name);
-    const auto at = std::ranges::find_if(groups, [&](const auto& g) { return g.first == stem; });
-    (at == groups.end() ? groups.emplace_back(stem, std::vector<std::string>{}) : *at)
+  const bool has_servers = std::ranges::any_of(topology.components, [](const auto& c) {
+    return c.has_network_role(NetworkRole::end_point);
+  });
+  for (const TopologyComponent& c : topology.components) {
+    if (has_servers ? !c.has_network_role(NetworkRole::end_point)
+                    : !c.is_network_node() || c.has_network_role(NetworkRole::client))
+      continue;
+    const std::string stem = name_stem(c.name);
+    const auto it = std::ranges::find_if(groups, [&](const auto& g) { return g.first == stem; });
+    (it == groups.end() ? groups.emplace_back(stem, std::vector<std::string>{}) : *it)
         .second.push_back(c.name);
   }
   return std::ranges::all_of(groups, [&](const auto& group) {
-    const std::string name = written_at(edit.root(), group.first)
-                                 ? free_name(edit.root(), group.first + "-group")
+    const std::string name = locate_entry(edit.root(), group.first)
+                                 ? unused_name(edit.root(), group.first + "-group")
                                  : group.first;
     return add_group(edit, name, "active_active", group.second);
   });
 }
 
-bool serve_by_all(DocumentEdit& edit, const Topology& shown) {
-  return std::ranges::all_of(rows_of(shown), [&](const RowPlan& row) {
-    return !row.group || put_on_path(edit, row.key, {});
+bool route_through_all_groups(DocumentEdit& edit, const Topology& topology) {
+  return std::ranges::all_of(plan_rows(topology), [&](const RowPlan& row) {
+    return !row.group || add_to_request_path(edit, row.key, {});
   });
 }
 
 }  // namespace
 
-NextStep next_step(const Topology& shown) {
-  bool client = false;
-  bool other = false;
-  bool fails = !shown.faults.empty();
-  for (const TopologyComponent& c : shown.components) {
-    client = client || c.is(Part::client);
-    other = other || (c.in_graph() && !c.is(Part::client));
-    fails = fails || (c.settings && !c.failures().empty());
+NextStep suggest_next_step(const Topology& topology) {
+  bool has_client = false;
+  bool has_server = false;
+  bool can_fail = !topology.faults.empty();
+  for (const TopologyComponent& c : topology.components) {
+    has_client = has_client || c.has_network_role(NetworkRole::client);
+    has_server = has_server || (c.is_network_node() && !c.has_network_role(NetworkRole::client));
+    can_fail = can_fail || (c.settings && !c.failure_modes().empty());
   }
-  if (!client && !other) return NextStep::both;
-  if (!client) return NextStep::client;
-  if (!other) return NextStep::part;
-  if (shown.groups.empty()) return NextStep::group;
-  if (shown.services.empty()) return NextStep::service;
-  if (!fails) return NextStep::failures;
-  if (!racks_that_never_fail(shown).empty()) return NextStep::power;
-  return shown.has_objectives() ? NextStep::none : NextStep::objective;
+  if (!has_client && !has_server) return NextStep::add_client_and_server;
+  if (!has_client) return NextStep::add_client;
+  if (!has_server) return NextStep::add_server;
+  if (topology.groups.empty()) return NextStep::add_group;
+  if (topology.services.empty()) return NextStep::add_service;
+  if (!can_fail) return NextStep::add_failures;
+  if (!infallible_domains(topology).empty()) return NextStep::add_power_failures;
+  return topology.has_objectives() ? NextStep::none : NextStep::add_objective;
 }
 
-bool take_step(DocumentEdit& edit, NextStep step) {
-  const Topology shown = topology_of(edit);
+bool apply_next_step(DocumentEdit& edit, NextStep step) {
+  const Topology topology = parse_topology(edit);
   switch (step) {
     case NextStep::none:
       break;
-    case NextStep::both:
-      return take_step(edit, NextStep::client) && take_step(edit, NextStep::part);
-    case NextStep::client:
+    case NextStep::add_client_and_server:
+      return apply_next_step(edit, NextStep::add_client) &&
+             apply_next_step(edit, NextStep::add_server);
+    case NextStep::add_client:
       return add_component(
-          edit, written_at(edit.root(), "users") ? free_name(edit.root(), "users") : "users",
-          "{kind: client}", beside_all(edit, -1.0));
-    case NextStep::part:
-      return add_server(edit) && take_step(edit, NextStep::group) &&
-             take_step(edit, NextStep::service);
-    case NextStep::group:
-      return group_servers(edit, shown);
-    case NextStep::service:
-      return serve_by_all(edit, shown);
-    case NextStep::failures: {
+          edit, locate_entry(edit.root(), "users") ? unused_name(edit.root(), "users") : "users",
+          "{kind: client}", position_beside_all(edit, -1.0));
+    case NextStep::add_server:
+      return add_server(edit) && apply_next_step(edit, NextStep::add_group) &&
+             apply_next_step(edit, NextStep::add_service);
+    case NextStep::add_group:
+      return group_servers(edit, topology);
+    case NextStep::add_service:
+      return route_through_all_groups(edit, topology);
+    case NextStep::add_failures: {
       std::vector<std::string> names;
-      for (const TopologyComponent& c : shown.components) {
-        if (c.in_graph() && !c.is(Part::client)) names.push_back(c.name);
+      for (const TopologyComponent& c : topology.components) {
+        if (c.is_network_node() && !c.has_network_role(NetworkRole::client))
+          names.push_back(c.name);
       }
-      return set_failures(edit, names, kServerFailures);
+      return set_failures(edit, names, kDefaultServerFailures);
     }
-    case NextStep::power:
-      return set_failures(edit, racks_that_never_fail(shown), kRackFailures);
-    case NextStep::objective:
+    case NextStep::add_power_failures:
+      return set_failures(edit, infallible_domains(topology), kDefaultRackFailures);
+    case NextStep::add_objective:
       return edit.set({"objectives", "availability"}, "99.9 %");
   }
   return false;

@@ -1,29 +1,29 @@
-// What a design lacks, the gravest first, and the change that adds it.
+// Suggests the most important thing that a design still lacks, and applies the edit that adds it.
 #pragma once
 
-#include "gui/editing/changes.hpp"
+#include "gui/editing/topology_edits.hpp"
 
 namespace nines {
 
 enum class NextStep : unsigned char {
   none,
-  both,  ///< the drawing is empty
-  client,
-  part,
-  group,
-  service,
-  failures,
-  // The design can be run without these.
-  power,
-  objective,
+  add_client_and_server,  ///< the design is empty
+  add_client,
+  add_server,
+  add_group,
+  add_service,
+  add_failures,
+  // The remaining steps are optional: the design can be simulated without them.
+  add_power_failures,
+  add_objective,
 };
 
-NextStep next_step(const Topology& shown);
-/// Whether a design lacks a section that it cannot be run without.
+NextStep suggest_next_step(const Topology& topology);
+/// Returns true if the design cannot be simulated until `step` is done.
 inline bool is_unfinished(NextStep step) {
-  return step != NextStep::none && step <= NextStep::failures;
+  return step != NextStep::none && step <= NextStep::add_failures;
 }
 
-bool take_step(DocumentEdit& edit, NextStep step);
+bool apply_next_step(DocumentEdit& edit, NextStep step);
 
 }  // namespace nines

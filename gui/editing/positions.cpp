@@ -6,72 +6,75 @@
 #include <fmt/format.h>
 
 #include "topologies/language/quantity.hpp"
-#include "topologies/layout/table.hpp"
+#include "topologies/layout/table_layout.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kColumn = 130.0;  // of those that are put below
-constexpr double kRow = 110.0;
-constexpr std::size_t kPerRow = 8;
+constexpr double kAutoColumnSpacing = 130.0;  // for components that have no position
+constexpr double kAutoRowSpacing = 110.0;
+constexpr std::size_t kAutoPlacedPerRow = 8;
 
 }  // namespace
 
-std::map<std::string, Position> written_positions(const Node& root) {
+std::map<std::string, Position> read_layout_positions(const YamlValue& root) {
   std::map<std::string, Position> positions;
-  const Node* layout = root.find("layout");
+  const YamlValue* layout = root.find("layout");
   if (layout == nullptr) return positions;
   for (const auto& [key, value] : layout->entries) {
     if (value.items.size() != 2) continue;
-    const Parsed<double> x = parse_number(value.items[0].text);
-    const Parsed<double> y = parse_number(value.items[1].text);
+    const ParseResult<double> x = parse_number(value.items[0].text);
+    const ParseResult<double> y = parse_number(value.items[1].text);
     if (x.value && y.value) positions[key.text] = {*x.value, *y.value};
   }
   return positions;
 }
 
-std::map<std::string, Position> positions_in_table(const Topology& topology) {
-  const Table closed = table_of(topology);
-  std::set<std::string> open;
-  for (const Table::Row& row : closed.rows) open.insert(row.key);
-  for (const Table::Column& column : closed.columns) open.insert(column.key);
+std::map<std::string, Position> positions_from_table(const Topology& topology) {
+  const TableLayout collapsed_layout = compute_table_layout(topology);
+  std::set<std::string> expanded_keys;
+  for (const TableLayout::Row& row : collapsed_layout.rows) expanded_keys.insert(row.key);
+  for (const TableLayout::Column& column : collapsed_layout.columns)
+    expanded_keys.insert(column.collapse_key);
   std::map<std::string, Position> positions;
-  for (const Table::Card& card : table_of(topology, open).cards) {
-    // Free areas have their titles above the members, which takes more room.
-    constexpr double kTaller = 1.25;
-    positions[card.name] = {card.box.middle().x, std::round(kTaller * card.box.middle().y)};
+  for (const TableLayout::Card& card : compute_table_layout(topology, expanded_keys).cards) {
+    // A free layout puts titles above the members, which needs more height than the table.
+    constexpr double kVerticalStretch = 1.25;
+    positions[card.name] = {card.box.centre().x,
+                            std::round(kVerticalStretch * card.box.centre().y)};
   }
   return positions;
 }
 
-std::map<std::string, Position> positions_of(const Topology& topology, const Node& root) {
-  const std::map<std::string, Position> known = written_positions(root);
+std::map<std::string, Position> compute_positions(const Topology& topology, const YamlValue& root) {
+  const std::map<std::string, Position> explicit_positions = read_layout_positions(root);
   std::map<std::string, Position> positions;
-  std::vector<std::string> missing;
+  std::vector<std::string> unplaced;
   double left = 1e300;
   double bottom = -1e300;
   for (const TopologyComponent& component : topology.components) {
-    if (!component.in_graph()) continue;
-    const auto at = known.find(component.name);
-    if (at == known.end()) {
-      missing.push_back(component.name);
+    if (!component.is_network_node()) continue;
+    const auto it = explicit_positions.find(component.name);
+    if (it == explicit_positions.end()) {
+      unplaced.push_back(component.name);
       continue;
     }
-    positions[component.name] = at->second;
-    left = std::min(left, at->second.x);
-    bottom = std::max(bottom, at->second.y);
+    positions[component.name] = it->second;
+    left = std::min(left, it->second.x);
+    bottom = std::max(bottom, it->second.y);
   }
   if (positions.empty()) return positions;
-  for (std::size_t i = 0; i < missing.size(); ++i) {
-    const std::size_t row = 1 + i / kPerRow;
-    positions[missing[i]] = {left + kColumn * static_cast<double>(i % kPerRow),
-                             bottom + kRow * static_cast<double>(row)};
+  for (std::size_t i = 0; i < unplaced.size(); ++i) {
+    const std::size_t row = 1 + i / kAutoPlacedPerRow;
+    positions[unplaced[i]] = {
+        left + kAutoColumnSpacing * static_cast<double>(i % kAutoPlacedPerRow),
+        bottom + kAutoRowSpacing * static_cast<double>(row)};
   }
   return positions;
 }
 
-std::string written(const Position& position) {
-  // What is added makes 0 of -0.
+std::string format_position(const Position& position) {
+  // Adding 0.0 turns -0 into 0.
   return fmt::format("[{}, {}]", std::round(position.x) + 0.0, std::round(position.y) + 0.0);
 }
 

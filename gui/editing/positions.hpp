@@ -1,4 +1,4 @@
-// Where the front end draws the components of a document that gives them positions.
+// Positions of components in a free layout, which the document stores under `layout`.
 #pragma once
 
 #include <map>
@@ -9,31 +9,30 @@
 
 namespace nines {
 
-/// In units of a screen's pixel at a zoom of 1; y grows downwards. The middle of what is drawn.
+/// The centre of a component's card, in pixels at zoom 1. y grows downwards.
 struct Position {
   double x = 0.0;
   double y = 0.0;
   bool operator==(const Position&) const = default;
 };
 
-/// By component, what stands under `layout`.
-std::map<std::string, Position> written_positions(const Node& root);
+/// Returns the positions under `layout`, by component name.
+std::map<std::string, Position> read_layout_positions(const YamlValue& root);
 
-/// Positions for all components but links, streams and domains: those written, and the others in
-/// rows below. None if none is written: the drawing is a table then.
-std::map<std::string, Position> positions_of(const Topology& topology, const Node& root);
+/// Returns a position for each network node: the one in `layout`, or else one in rows below those.
+/// Returns an empty map if `layout` has none, which selects the table layout.
+std::map<std::string, Position> compute_positions(const Topology& topology, const YamlValue& root);
 
-/// Positions that look like the table, to begin a free drawing with.
-std::map<std::string, Position> positions_in_table(const Topology& topology);
+/// Returns positions that imitate the table layout, as the starting point of a free layout.
+std::map<std::string, Position> positions_from_table(const Topology& topology);
 
-/// What a diagram is made from.
-struct Drawn {
+struct DiagramContent {
   std::shared_ptr<const Topology> topology = std::make_shared<const Topology>();
-  std::map<std::string, Position> positions = {};  ///< none: a table
-  std::vector<std::size_t> never_reached = {};     ///< copies that no write gets to
+  std::map<std::string, Position> positions = {};      ///< empty: use the table layout
+  std::vector<std::size_t> unreachable_replicas = {};  ///< replicas that no write can reach
 };
 
-/// "[120, 80]"
-std::string written(const Position& position);
+/// Returns the position as rounded YAML text, such as "[120, 80]".
+std::string format_position(const Position& position);
 
 }  // namespace nines

@@ -10,55 +10,55 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/diagram/diagram.hpp"
-#include "gui/editing/building.hpp"
+#include "gui/editing/compound_edits.hpp"
 #include "gui/style/flow_layout.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {
 
-/// Shows the mean of a law, and while it is edited the law as it is written.
-class Field final : public QLineEdit {
+/// A field that shows a summary, such as a distribution's mean, and the YAML text while focused.
+class SummaryLineEdit final : public QLineEdit {
  public:
-  Field(const QString& written, const QString& shown) {
-    set_value(written, shown);
+  SummaryLineEdit(const QString& source_text, const QString& display_text) {
+    set_value(source_text, display_text);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   }
 
-  /// Takes the value of another field, unless the user is typing in this one.
-  void update_from(const Field& other) {
+  /// Copies the value of `other`, unless the user is typing in this field.
+  void update_from(const SummaryLineEdit& other) {
     setPlaceholderText(other.placeholderText());
-    if (!isModified()) set_value(other.written_, other.shown_);
+    if (!isModified()) set_value(other.source_text_, other.display_text_);
   }
 
  protected:
   void focusInEvent(QFocusEvent* event) override {
-    if (!isModified()) setText(written_);
+    if (!isModified()) setText(source_text_);
     QLineEdit::focusInEvent(event);
   }
   void focusOutEvent(QFocusEvent* event) override {
     QLineEdit::focusOutEvent(event);
-    if (!isModified()) setText(shown_);
+    if (!isModified()) setText(display_text_);
   }
 
  private:
-  void set_value(const QString& written, const QString& shown) {
-    written_ = written;
-    shown_ = shown;
-    setToolTip(written);
-    const QString& wanted = hasFocus() ? written : shown;
-    if (text() == wanted) return;  // keeps the selection
-    setText(wanted);
+  void set_value(const QString& source_text, const QString& display_text) {
+    source_text_ = source_text;
+    display_text_ = display_text;
+    setToolTip(source_text);
+    const QString& new_text = hasFocus() ? source_text : display_text;
+    if (text() == new_text) return;  // setText would clear the selection
+    setText(new_text);
     if (!hasFocus()) setCursorPosition(0);
   }
 
-  QString written_;
-  QString shown_;
+  QString source_text_;
+  QString display_text_;
 };
 
-/// The wheel scrolls the form, and moves no server.
-class Choice final : public QComboBox {
+/// Ignores the wheel, so that scrolling the form cannot move a server to another rack or group.
+class NoWheelComboBox final : public QComboBox {
  protected:
   void wheelEvent(QWheelEvent* event) override { event->ignore(); }
 };
@@ -66,42 +66,44 @@ class Choice final : public QComboBox {
 constexpr const char* kPathProperty = "path";
 
 /// Returns the widgets of a form, in the order in which they were added.
-QList<QWidget*> widgets_of(const QWidget& form) {
-  QList<QWidget*> all = form.findChildren<QWidget*>();
-  all.removeIf([&](const QWidget* widget) { return widget->window() != form.window(); });  // popups
-  return all;
+QList<QWidget*> form_widgets(const QWidget& form) {
+  QList<QWidget*> widgets = form.findChildren<QWidget*>();
+  // popups
+  widgets.removeIf([&](const QWidget* widget) { return widget->window() != form.window(); });
+  return widgets;
 }
 
-/// Returns all that distinguishes the widgets of two forms, except the values in their fields.
-QStringList structure_of(const QWidget& form) {
-  QStringList structure;
-  for (const QWidget* widget : widgets_of(form)) {
-    structure << widget->objectName() << widget->accessibleName()
+/// Returns everything that identifies a form's widgets, except the values in its text fields.
+QStringList form_signature(const QWidget& form) {
+  QStringList signature;
+  for (const QWidget* widget : form_widgets(form)) {
+    signature << widget->objectName() << widget->accessibleName()
               << widget->property(kPathProperty).toStringList()
               << widget->property("checked").toString();
     if (const auto* box = qobject_cast<const QComboBox*>(widget)) {
-      for (int i = 0; i < box->count(); ++i) structure << box->itemText(i);
-      structure << box->currentText();
+      for (int i = 0; i < box->count(); ++i) signature << box->itemText(i);
+      signature << box->currentText();
     } else if (qobject_cast<const QLineEdit*>(widget) == nullptr) {
-      structure << widget->property("text").toString();
+      signature << widget->property("text").toString();
     }
   }
-  return structure;
+  return signature;
 }
 
-/// The first of these keys that a failure mode has.
-std::string key_among(const Settings& mode, std::initializer_list<const char*> keys) {
-  const auto at = std::ranges::find_if(keys, [&](const char* key) { return mode.given(key); });
-  return at == keys.end() ? *keys.begin() : *at;
+/// Returns the first of `keys` that the failure mode sets explicitly, or else the first key.
+std::string first_explicit_key(const Settings& mode, std::initializer_list<const char*> keys) {
+  const auto it =
+      std::ranges::find_if(keys, [&](const char* key) { return mode.is_explicit(key); });
+  return it == keys.end() ? *keys.begin() : *it;
 }
 
-QString mean_of(const Settings& mode, const std::string& key) {
-  if (!mode.given(key)) return {};
+QString format_mean(const Settings& mode, const std::string& key) {
+  if (!mode.is_explicit(key)) return {};
   const Setting& setting = mode.at(key);
-  const auto* const law = std::get_if<LawPtr>(&setting.value);
-  if (law == nullptr || !*law)
-    return key.starts_with("mtt") ? text(setting.text) : text(key + " " + setting.text);
-  return duration((*law)->mean()).section(QChar(0x00A0), 0, speaks_korean() ? 0 : 1);
+  const auto* const distribution = std::get_if<DistributionPtr>(&setting.value);
+  if (distribution == nullptr || !*distribution)
+    return key.starts_with("mtt") ? to_qstring(setting.text) : to_qstring(key + " " + setting.text);
+  return format_duration((*distribution)->mean()).section(QChar(0x00A0), 0, is_korean_ui() ? 0 : 1);
 }
 
 }  // namespace
@@ -114,18 +116,18 @@ BriefForm::BriefForm(Document& document) : document_(document) {
   connect(&document_, &Document::changed, this, &BriefForm::rebuild);
 }
 
-void BriefForm::show_things(const QStringList& names) {
-  if (names == things_) return;
+void BriefForm::set_selection(const QStringList& names) {
+  if (names == selection_) return;
   commit();
-  things_ = names;
-  applies_to_all_ = true;
+  selection_ = names;
+  edits_whole_range_ = true;
   rebuild();
 }
 
 void BriefForm::commit() {
   const QList<QLineEdit*> fields = findChildren<QLineEdit*>();
-  const auto open = std::ranges::find_if(fields, &QLineEdit::isModified);
-  if (open != fields.end()) Q_EMIT(*open)->editingFinished();
+  const auto modified = std::ranges::find_if(fields, &QLineEdit::isModified);
+  if (modified != fields.end()) Q_EMIT(*modified)->editingFinished();
 }
 
 void BriefForm::changeEvent(QEvent* event) {
@@ -134,300 +136,317 @@ void BriefForm::changeEvent(QEvent* event) {
 }
 
 void BriefForm::showEvent(QShowEvent* event) {
-  if (is_old_) rebuild();
+  if (is_stale_) rebuild();
   QScrollArea::showEvent(event);
 }
 
-void BriefForm::write(KeyPath path, const QString& value) {
-  const std::string thing = utf8(things_.value(0));
-  document_.change(tr("Set %1").arg(text(path.back())), [&](DocumentEdit& edit) {
-    if (!applies_to_all_ && set_apart(edit, thing)) path[1] = utf8(plain_name(thing));
+void BriefForm::write_value(KeyPath path, const QString& value) {
+  const std::string element = to_utf8(selection_.value(0));
+  document_.apply_edit(tr("Set %1").arg(to_qstring(path.back())), [&](DocumentEdit& edit) {
+    if (!edits_whole_range_ && split_from_range(edit, element))
+      path[1] = to_utf8(display_name(element));
     return value.isEmpty()
                ? edit.find(path) == nullptr || edit.erase(path)
-               : edit.set(path, value.startsWith('{') ? utf8(value) : yaml_text(utf8(value), true));
+               : edit.set(path, value.startsWith('{') ? to_utf8(value)
+                                                      : yaml_scalar(to_utf8(value), true));
   });
 }
 
-void BriefForm::add_wide(QWidget* widget, int above) {
-  widget->setContentsMargins(0, above, 0, 0);
+void BriefForm::add_full_width(QWidget* widget, int top_margin) {
+  widget->setContentsMargins(0, top_margin, 0, 0);
   grid_->addWidget(widget, grid_->rowCount(), 0, 1, 3);
 }
 
 void BriefForm::add_title(const QString& title, const QString& note) {
-  for (Caption* const caption : {new Caption(TypeSize::room, Weight::bold),
-                                 new Caption(TypeSize::note, Weight::usual, &Theme::faint)}) {
+  for (ThemedLabel* const caption :
+       {new ThemedLabel(FontSize::large, FontWeight::bold),
+        new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text)}) {
     caption->setText(grid_->count() == 0 ? title : note);
     caption->setWordWrap(true);
-    add_wide(caption, 0);
+    add_full_width(caption, 0);
   }
 }
 
-void BriefForm::add_labelled(const QString& label, QWidget* field) {
-  auto* caption = new Caption(TypeSize::text, Weight::usual, &Theme::faint);
+void BriefForm::add_labelled_row(const QString& label, QWidget* field) {
+  auto* caption = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   caption->setText(label);
   const int row = grid_->rowCount();
   grid_->addWidget(caption, row, 0);
   grid_->addWidget(field, row, 1, 1, 2);
 }
 
-QWidget* BriefForm::make_field(const KeyPath& path, const QString& name, const QString& written,
-                               const QString& shown) {
-  auto* field = new Field(written, shown.isEmpty() ? written : shown);
+QWidget* BriefForm::make_field(const KeyPath& path, const QString& name, const QString& source_text,
+                               const QString& display_text) {
+  auto* field =
+      new SummaryLineEdit(source_text, display_text.isEmpty() ? source_text : display_text);
   field->setAccessibleName(name);
   QStringList keys;
-  for (const std::string& key : path) keys << text(key);
+  for (const std::string& key : path) keys << to_qstring(key);
   field->setProperty(kPathProperty, keys);
   connect(field, &QLineEdit::editingFinished, this, [this, field, path] {
     if (!field->isModified()) return;
     field->setModified(false);
-    write(path, field->text().trimmed());
+    write_value(path, field->text().trimmed());
   });
   return field;
 }
 
-void BriefForm::add_value(const QString& label, const KeyPath& path, const Settings* settings,
-                          const QString& example) {
-  const bool is_given = settings != nullptr && settings->given(path.back());
-  const Node* const written = find_node(document_.loaded().root, path);
-  auto* field = static_cast<QLineEdit*>(make_field(path, label,
-                                                   text(written != nullptr ? written->text
-                                                        : is_given ? settings->at(path.back()).text
-                                                                   : "")));
-  field->setPlaceholderText(example);
-  add_labelled(label, field);
+void BriefForm::add_value_row(const QString& label, const KeyPath& path, const Settings* settings,
+                              const QString& placeholder) {
+  const bool is_explicit = settings != nullptr && settings->is_explicit(path.back());
+  const YamlValue* const value_node = find_node(document_.loaded().root, path);
+  auto* field =
+      static_cast<QLineEdit*>(make_field(path, label,
+                                         to_qstring(value_node != nullptr ? value_node->text
+                                                    : is_explicit ? settings->at(path.back()).text
+                                                                  : "")));
+  field->setPlaceholderText(placeholder);
+  add_labelled_row(label, field);
 }
 
-void BriefForm::add_choice(const QString& label, const QStringList& names, const QString& chosen,
-                           bool (*put)(DocumentEdit&, const std::string&, const std::string&)) {
+void BriefForm::add_choice_row(const QString& label, const QStringList& names,
+                               const QString& current,
+                               bool (*move_to)(DocumentEdit&, const std::string&,
+                                               const std::string&)) {
   if (names.isEmpty()) return;
-  auto* box = new Choice;
+  auto* box = new NoWheelComboBox;
   box->setAccessibleName(label);
   box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   box->addItem(tr("none"));
   box->addItems(names);
-  box->setCurrentIndex(static_cast<int>(names.indexOf(chosen)) + 1);
-  connect(box, &QComboBox::currentIndexChanged, this, [this, names, put](int row) {
-    const std::string thing = utf8(things_.front());
-    document_.change(tr("Move"), [&](DocumentEdit& edit) {
-      return put(edit, thing, utf8(names.value(row - 1)));
+  box->setCurrentIndex(static_cast<int>(names.indexOf(current)) + 1);
+  connect(box, &QComboBox::currentIndexChanged, this, [this, names, move_to](int row) {
+    const std::string element = to_utf8(selection_.front());
+    document_.apply_edit(tr("Move"), [&](DocumentEdit& edit) {
+      return move_to(edit, element, to_utf8(names.value(row - 1)));
     });
   });
-  add_labelled(label, box);
+  add_labelled_row(label, box);
 }
 
-void BriefForm::add_service() {
-  const Topology& topology = document_.shown();
+void BriefForm::add_service_rows() {
+  const Topology& topology = document_.displayed_topology();
   if (topology.services.empty())
     return add_title(tr("Nothing is selected"), tr("Click a part to see what breaks in it."));
   const TopologyService& service = topology.services.front();
-  add_title(text(service.name), tr("service"));
+  add_title(to_qstring(service.name), tr("service"));
   const Settings* const workload =
-      service.settings.has("workload") ? &service.settings.record("workload") : nullptr;
-  add_value(tr("Reads"), {"services", service.name, "workload", "reads"}, workload,
-            tr("such as 400/s"));
-  add_value(tr("Writes"), {"services", service.name, "workload", "writes"}, workload,
-            tr("such as 20/s"));
-  add_value(tr("Objective"),
-            service.objectives().availability
-                ? KeyPath{"services", service.name, "objectives", "availability"}
-                : KeyPath{"objectives", "availability"},
-            nullptr, tr("such as 99.9 %"));
+      service.settings.has("workload") ? &service.settings.map("workload") : nullptr;
+  add_value_row(tr("Reads"), {"services", service.name, "workload", "reads"}, workload,
+                tr("such as 400/s"));
+  add_value_row(tr("Writes"), {"services", service.name, "workload", "writes"}, workload,
+                tr("such as 20/s"));
+  add_value_row(tr("Objective"),
+                service.objectives().availability
+                    ? KeyPath{"services", service.name, "objectives", "availability"}
+                    : KeyPath{"objectives", "availability"},
+                nullptr, tr("such as 99.9 %"));
 }
 
-void BriefForm::add_group(const TopologyGroup& group, const KeyPath& path) {
-  add_title(text(group.whole_name()), note_on(group));
+void BriefForm::add_group_rows(const TopologyGroup& group, const KeyPath& path) {
+  add_title(to_qstring(group.declared_name()), describe_redundancy(group));
   const bool has_need =
       group.policy != nullptr &&
-      std::ranges::count(group.policy->record.parameters, "need", &Parameter::key) > 0;
-  if (has_need) add_value(tr("Needed"), {path[0], path[1], "need"}, &group.settings, "1");
+      std::ranges::count(group.policy->schema.parameters, "need", &Parameter::key) > 0;
+  if (has_need) add_value_row(tr("Needed"), {path[0], path[1], "need"}, &group.settings, "1");
   if (group.settings.has("takeover")) {
-    add_value(tr("Takeover"), {path[0], path[1], "takeover"}, &group.settings,
-              text(group.settings.at("takeover").text));
+    add_value_row(tr("Takeover"), {path[0], path[1], "takeover"}, &group.settings,
+                  to_qstring(group.settings.at("takeover").text));
   }
 }
 
-void BriefForm::add_failures(const TopologyComponent& component, const KeyPath& path) {
-  auto* title = new Caption(TypeSize::text, Weight::bold);
-  title->setText(component.failures().empty() ? tr("It never fails") : tr("What breaks"));
-  add_wide(title, kSpace);
-  const int head = grid_->rowCount();
-  for (int column = 1; column <= 2 && !component.failures().empty(); ++column) {
-    auto* caption = new Caption(TypeSize::note, Weight::usual, &Theme::faint);
+void BriefForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
+  auto* title = new ThemedLabel(FontSize::body, FontWeight::bold);
+  title->setText(component.failure_modes().empty() ? tr("It never fails") : tr("What breaks"));
+  add_full_width(title, kSpacing);
+  const int header_row = grid_->rowCount();
+  for (int column = 1; column <= 2 && !component.failure_modes().empty(); ++column) {
+    auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
     caption->setText(column == 1 ? tr("once in") : tr("repaired in"));
-    grid_->addWidget(caption, head, column);
+    grid_->addWidget(caption, header_row, column);
   }
-  for (const Entry& mode : component.failures()) {
+  for (const TableEntry& mode : component.failure_modes()) {
     const int row = grid_->rowCount();
-    auto* name = new Caption(TypeSize::text);
-    name->setText(text(mode.name.name));
+    auto* name = new ThemedLabel(FontSize::body);
+    name->setText(to_qstring(mode.name.name));
     grid_->addWidget(name, row, 0);
     int column = 1;
     for (const std::string& key :
-         {key_among(mode.settings, {"mttf", "time_to_failure", "afr", "fit", "availability"}),
-          key_among(mode.settings, {"mttr", "time_to_repair"})}) {
-      const QString written =
-          mode.settings.given(key) ? text(mode.settings.at(key).text) : QString();
-      grid_->addWidget(
-          make_field({path[0], path[1], "failures", mode.name.name, key},
-                     text(mode.name.name + " " + key), written, mean_of(mode.settings, key)),
-          row, column++);
+         {first_explicit_key(mode.settings,
+                             {"mttf", "time_to_failure", "afr", "fit", "availability"}),
+          first_explicit_key(mode.settings, {"mttr", "time_to_repair"})}) {
+      const QString source_text =
+          mode.settings.is_explicit(key) ? to_qstring(mode.settings.at(key).text) : QString();
+      grid_->addWidget(make_field({path[0], path[1], "failures", mode.name.name, key},
+                                  to_qstring(mode.name.name + " " + key), source_text,
+                                  format_mean(mode.settings, key)),
+                       row, column++);
     }
   }
-  QPushButton* const add = make_button(ButtonRole::link, "add-failure");
-  add->setText(tr("Add a failure"));
-  grid_->addWidget(add, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
-  std::string name = component.is(Part::domain) ? "power" : "hardware";
-  const auto is_taken = [&](const Entry& mode) { return mode.name.name == name; };
-  for (int number = 2; std::ranges::any_of(component.failures(), is_taken); ++number)
+  QPushButton* const add_button = make_button(ButtonRole::link, "add-failure");
+  add_button->setText(tr("Add a failure"));
+  grid_->addWidget(add_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+  std::string name = component.has_network_role(NetworkRole::domain) ? "power" : "hardware";
+  const auto is_taken = [&](const TableEntry& mode) { return mode.name.name == name; };
+  for (int number = 2; std::ranges::any_of(component.failure_modes(), is_taken); ++number)
     name = "failure-" + std::to_string(number);
-  connect(add, &QPushButton::clicked, this,
-          [this, own = KeyPath{path[0], path[1], "failures", name}] {
-            write(own, "{mttf: 3y, mttr: 4h}");
+  connect(add_button, &QPushButton::clicked, this,
+          [this, mode_path = KeyPath{path[0], path[1], "failures", name}] {
+            write_value(mode_path, "{mttf: 3y, mttr: 4h}");
           });
 }
 
-void BriefForm::add_component(std::size_t c, const WrittenAt& at) {
-  const Topology& topology = document_.shown();
+void BriefForm::add_component_rows(std::size_t c, const EntryLocation& location) {
+  const Topology& topology = document_.displayed_topology();
   const TopologyComponent& component = topology.components[c];
-  add_title(
-      things_.size() > 1 ? text(at.key) : text(component.own_name()),
-      component.kind == nullptr ? QString() : told(component.kind->record.name).replace('_', ' '));
-  if (component.is(Part::client) || !component.settings) return;
-  if (component.in_graph() && things_.size() == 1) {
+  add_title(selection_.size() > 1 ? to_qstring(location.key) : to_qstring(component.short_name()),
+            component.kind == nullptr
+                ? QString()
+                : translate_message(component.kind->schema.name).replace('_', ' '));
+  if (component.has_network_role(NetworkRole::client) || !component.settings) return;
+  if (component.is_network_node() && selection_.size() == 1) {
     QStringList domains;
     for (const TopologyComponent& other : topology.components) {
-      if (other.is(Part::domain)) domains << text(other.own_name());
+      if (other.has_network_role(NetworkRole::domain)) domains << to_qstring(other.short_name());
     }
-    add_choice(tr("Rack"), domains,
-               component.domains.empty()
-                   ? QString()
-                   : text(topology.components[component.domains[0]].own_name()),
-               move_to_domain);
+    add_choice_row(tr("Rack"), domains,
+                   component.domains.empty()
+                       ? QString()
+                       : to_qstring(topology.components[component.domains[0]].short_name()),
+                   move_to_domain);
     QStringList groups;
-    QStringList own;
-    bool is_alone = false;
+    QStringList current_groups;
+    bool is_sole_member = false;
     for (const TopologyGroup& group : topology.groups) {
-      groups << text(group.whole_name());
-      if (contains(group.members, Ref{false, c})) own << groups.back();
-      is_alone = is_alone || group.all_members() == std::vector{Ref{false, c}};
+      groups << to_qstring(group.declared_name());
+      if (contains(group.members, EntityRef{false, c})) current_groups << groups.back();
+      is_sole_member = is_sole_member || group.all_members() == std::vector{EntityRef{false, c}};
     }
     groups.removeDuplicates();
-    own.removeDuplicates();
-    if (own.size() < 2 && !is_alone && !component.is(Part::forwarder))
-      add_choice(tr("Group"), groups, own.value(0), move_to_group);
+    current_groups.removeDuplicates();
+    if (current_groups.size() < 2 && !is_sole_member &&
+        !component.has_network_role(NetworkRole::forwarder))
+      add_choice_row(tr("Group"), groups, current_groups.value(0), move_to_group);
   }
-  if (component.is(Part::end_point)) {
-    add_value(tr("Serves"), {at.section, at.key, "capacity"}, component.settings.get(),
-              tr("such as 250/s"));
+  if (component.has_network_role(NetworkRole::end_point)) {
+    add_value_row(tr("Serves"), {location.section, location.key, "capacity"},
+                  component.settings.get(), tr("such as 250/s"));
   }
-  add_failures(component, {at.section, at.key});
-  if (at.of == 1 || things_.size() > 1) return;
-  auto* title = new Caption(TypeSize::text, Weight::usual, &Theme::faint);
+  add_failure_rows(component, {location.section, location.key});
+  if (location.range_size == 1 || selection_.size() > 1) return;
+  auto* title = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   title->setText(tr("A change applies to"));
-  add_wide(title, kSpace);
-  auto* both = new QWidget;
-  both->setLayout(new FlowLayout(0));
-  for (const bool to_all : {true, false}) {
-    QPushButton* const button = make_button(ButtonRole::toggle, to_all ? "to-all" : "to-one");
-    button->setText(to_all ? tr("all %1 alike").arg(at.of) : tr("this one only"));
+  add_full_width(title, kSpacing);
+  auto* scope_buttons = new QWidget;
+  scope_buttons->setLayout(new FlowLayout(0));
+  for (const bool whole_range : {true, false}) {
+    QPushButton* const button = make_button(ButtonRole::toggle, whole_range ? "to-all" : "to-one");
+    button->setText(whole_range ? tr("all %1 alike").arg(location.range_size)
+                                : tr("this one only"));
     button->setAutoExclusive(true);
-    button->setChecked(to_all == applies_to_all_);
-    both->layout()->addWidget(button);
-    connect(button, &QPushButton::clicked, this, [this, to_all] { applies_to_all_ = to_all; });
+    button->setChecked(whole_range == edits_whole_range_);
+    scope_buttons->layout()->addWidget(button);
+    connect(button, &QPushButton::clicked, this,
+            [this, whole_range] { edits_whole_range_ = whole_range; });
   }
-  add_wide(both, 0);
+  add_full_width(scope_buttons, 0);
 }
 
 void BriefForm::rebuild() {
-  is_old_ = !isVisible();
-  if (is_old_) return;
+  is_stale_ = !isVisible();
+  if (is_stale_) return;
   auto* form = new QWidget;
   grid_ = new QGridLayout(form);
-  grid_->setContentsMargins(2 * kSpace, 2 * kSpace, 2 * kSpace, kSpace);
-  grid_->setSpacing(kSpace);
+  grid_->setContentsMargins(2 * kSpacing, 2 * kSpacing, 2 * kSpacing, kSpacing);
+  grid_->setSpacing(kSpacing);
   grid_->setColumnStretch(1, 1);
   grid_->setColumnStretch(2, 1);
-  const Topology& topology = document_.shown();
-  const std::string name = utf8(things_.value(0));
-  const auto at = things_.isEmpty() ? std::nullopt : written_at(document_.loaded().root, name);
+  const Topology& topology = document_.displayed_topology();
+  const std::string name = to_utf8(selection_.value(0));
+  const auto location =
+      selection_.isEmpty() ? std::nullopt : locate_entry(document_.loaded().root, name);
   const auto component = std::ranges::find(topology.components, name, &TopologyComponent::name);
-  const auto group = std::ranges::find(topology.groups, name, &TopologyGroup::whole_name);
-  const auto is_alike = [&](const QString& other) {
-    return written_at(document_.loaded().root, utf8(other)).value_or(WrittenAt{}).key == at->key;
+  const auto group = std::ranges::find(topology.groups, name, &TopologyGroup::declared_name);
+  const auto is_in_same_entry = [&](const QString& other) {
+    return locate_entry(document_.loaded().root, to_utf8(other)).value_or(EntryLocation{}).key ==
+           location->key;
   };
-  if (at && things_.size() > 1 &&
-      !(is_alike(things_.back()) && std::cmp_equal(things_.size(), at->of))) {
-    add_title(tr("%1 things").arg(things_.size()),
+  if (location && selection_.size() > 1 &&
+      !(is_in_same_entry(selection_.back()) &&
+        std::cmp_equal(selection_.size(), location->range_size))) {
+    add_title(tr("%1 things").arg(selection_.size()),
               tr("Under All properties a value is written to all of them."));
-  } else if (at && component != topology.components.end()) {
-    add_component(static_cast<std::size_t>(component - topology.components.begin()), *at);
-  } else if (at && group != topology.groups.end()) {
-    add_group(*group, {at->section, at->key});
+  } else if (location && component != topology.components.end()) {
+    add_component_rows(static_cast<std::size_t>(component - topology.components.begin()),
+                       *location);
+  } else if (location && group != topology.groups.end()) {
+    add_group_rows(*group, {location->section, location->key});
   } else {
-    add_service();
+    add_service_rows();
   }
-  grid_->setRowMinimumHeight(grid_->rowCount(), kSpace);
-  if (at && things_.size() == 1 && component != topology.components.end() &&
-      can_be_doubled(*component)) {
-    QPushButton* const twin = make_button(ButtonRole::usual, "double");
-    twin->setText(tr("Double this part"));
-    grid_->addWidget(twin, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
-    connect(twin, &QPushButton::clicked, this, &BriefForm::twin_asked);
+  grid_->setRowMinimumHeight(grid_->rowCount(), kSpacing);
+  if (location && selection_.size() == 1 && component != topology.components.end() &&
+      can_be_cloned(*component)) {
+    QPushButton* const clone_button = make_button(ButtonRole::normal, "double");
+    clone_button->setText(tr("Double this part"));
+    grid_->addWidget(clone_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+    connect(clone_button, &QPushButton::clicked, this, &BriefForm::clone_requested);
   }
   if (document_.topology() &&
-      (at || std::ranges::any_of(topology.services, &TopologyService::has_workload))) {
-    QPushButton* const what_if = make_button(ButtonRole::usual, "what-if");
-    what_if->setText(tr("What if…"));
-    grid_->addWidget(what_if, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
-    connect(what_if, &QPushButton::clicked, this, [this, what_if] {
-      Q_EMIT what_if_asked(things_.value(things_.size() - 1),
-                           what_if->mapToGlobal(what_if->rect().bottomLeft()));
+      (location || std::ranges::any_of(topology.services, &TopologyService::has_workload))) {
+    QPushButton* const what_if_button = make_button(ButtonRole::normal, "what-if");
+    what_if_button->setText(tr("What if…"));
+    grid_->addWidget(what_if_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+    connect(what_if_button, &QPushButton::clicked, this, [this, what_if_button] {
+      Q_EMIT what_if_requested(selection_.value(selection_.size() - 1),
+                               what_if_button->mapToGlobal(what_if_button->rect().bottomLeft()));
     });
   }
   grid_->setRowStretch(grid_->rowCount(), 1);
   show_form(form);
 }
 
-/// Keeps the present widgets if only values differ. A change is written when its field loses the
-/// focus, so the user is by then typing in the next field, or pressing a button.
+/// Shows `form`, but keeps the existing widgets if only values differ. A field is written when it
+/// loses focus, so by now the user may be typing in the next field or pressing a button.
 void BriefForm::show_form(QWidget* form) {
-  if (widget() == nullptr || structure_of(*widget()) != structure_of(*form)) {
+  if (widget() == nullptr || form_signature(*widget()) != form_signature(*form)) {
     return replace_form(form);
   }
   const QList<QLineEdit*> fields = widget()->findChildren<QLineEdit*>();
-  const QList<QLineEdit*> newer = form->findChildren<QLineEdit*>();
+  const QList<QLineEdit*> new_fields = form->findChildren<QLineEdit*>();
   for (qsizetype i = 0; i < fields.size(); ++i) {
-    static_cast<Field*>(fields[i])->update_from(*static_cast<Field*>(newer[i]));
+    static_cast<SummaryLineEdit*>(fields[i])->update_from(
+        *static_cast<SummaryLineEdit*>(new_fields[i]));
   }
   delete form;
 }
 
-/// Moves the focus to the new form's widget of the same name, if the old form had it.
+/// Installs `form`. If the old form had focus, focuses the new widget with the same name.
 void BriefForm::replace_form(QWidget* form) {
-  const auto name_of = [](const QWidget* w) { return w->objectName() + w->accessibleName(); };
+  const auto focus_key = [](const QWidget* w) { return w->objectName() + w->accessibleName(); };
   const QWidget* const focused = window()->focusWidget();
   const bool had_focus = widget() != nullptr && widget()->isAncestorOf(focused);
-  const QString focused_name = had_focus ? name_of(focused) : QString();
+  const QString focused_name = had_focus ? focus_key(focused) : QString();
   if (had_focus) setFocus();
-  // One of its fields may be emitting its change just now.
-  if (QWidget* const before = takeWidget()) before->deleteLater();
+  // Delete the old form later: one of its fields may be emitting a signal right now.
+  if (QWidget* const old_form = takeWidget()) old_form->deleteLater();
   setWidget(form);
   QWidget* previous = this;
-  for (QWidget* const control : widgets_of(*form)) {
+  for (QWidget* const control : form_widgets(*form)) {
     if ((control->focusPolicy() & Qt::TabFocus) == 0) continue;
     setTabOrder(previous, control);
     previous = control;
-    if (had_focus && name_of(control) == focused_name) control->setFocus(Qt::TabFocusReason);
+    if (had_focus && focus_key(control) == focused_name) control->setFocus(Qt::TabFocusReason);
   }
 }
 
 void BriefForm::focus_first_field() {
   setFocus();
   if (widget() == nullptr) return;
-  const QList<QWidget*> all = widgets_of(*widget());
+  const QList<QWidget*> widgets = form_widgets(*widget());
   const auto first = std::ranges::find_if(
-      all, [](const QWidget* w) { return (w->focusPolicy() & Qt::TabFocus) != 0; });
-  if (first != all.end()) (*first)->setFocus(Qt::TabFocusReason);
+      widgets, [](const QWidget* w) { return (w->focusPolicy() & Qt::TabFocus) != 0; });
+  if (first != widgets.end()) (*first)->setFocus(Qt::TabFocusReason);
 }
 
 }  // namespace nines::gui

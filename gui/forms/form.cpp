@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/parts.hpp"
@@ -11,118 +11,133 @@
 namespace nines::gui {
 namespace {
 
-/// Shares a static record, which nobody deletes.
-std::shared_ptr<const Record> kept(const Record& record) {
-  return {std::shared_ptr<const Record>(), &record};
+/// Wraps a static schema in a shared_ptr that never deletes it.
+std::shared_ptr<const MapSchema> non_owning_ptr(const MapSchema& schema) {
+  return {std::shared_ptr<const MapSchema>(), &schema};
 }
 
-QString noun_of(const char* noun) { return QCoreApplication::translate("Form", noun); }
+QString translate_kind_label(const char* label) {
+  return QCoreApplication::translate("Form", label);
+}
 
-std::shared_ptr<const Record> component_form(const Topology& topology, const Kind* kind,
-                                             const QStringList& names) {
-  Record own{"component", "", {}};
+std::shared_ptr<const MapSchema> common_component_schema(const Topology& topology,
+                                                         const ComponentKind* kind,
+                                                         const QStringList& names) {
+  MapSchema schema{"component", "", {}};
   for (const char* key : {"kind", "type", "part"}) {
-    own.parameters.push_back(*find_parameter(component_record(), key));
+    schema.parameters.push_back(*find_parameter(component_schema(), key));
   }
   if (kind != nullptr) {
-    for (const Parameter& p : kind->record.parameters) own.parameters.push_back(p);
+    for (const Parameter& p : kind->schema.parameters) schema.parameters.push_back(p);
   }
   for (const TopologyComponent& other : topology.components) {
-    if (names.size() < 2 || other.kind == nullptr || !names.contains(text(other.name))) continue;
-    std::erase_if(own.parameters, [&](const Parameter& p) {
-      return p.key != "kind" && !is_merged(p.key) &&
-             find_parameter(other.kind->record, p.key) == nullptr;
+    if (names.size() < 2 || other.kind == nullptr || !names.contains(to_qstring(other.name)))
+      continue;
+    std::erase_if(schema.parameters, [&](const Parameter& p) {
+      return p.key != "kind" && !is_inheritance_key(p.key) &&
+             find_parameter(other.kind->schema, p.key) == nullptr;
     });
   }
-  return std::make_shared<const Record>(std::move(own));
+  return std::make_shared<const MapSchema>(std::move(schema));
 }
 
 }  // namespace
 
-Form form_of(const Topology& topology, const std::string& section, const QStringList& names) {
-  const std::string name = utf8(names.front());
-  Form form;
+FormSpec make_form_spec(const Topology& topology, const std::string& section,
+                        const QStringList& names) {
+  const std::string name = to_utf8(names.front());
+  FormSpec form;
   if (section == "groups") {
-    form.record = kept(group_record());
-    form.noun = noun_of(QT_TRANSLATE_NOOP("Form", "group"));
+    form.schema = non_owning_ptr(group_schema());
+    form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "group"));
     for (const TopologyGroup& g : topology.groups) {
-      if (g.name != name && !(g.shard && g.shard->name == name)) continue;
+      if (g.name != name && !(g.shard && g.shard->group_name == name)) continue;
       form.settings = &g.settings;
       if (g.policy == nullptr) break;
-      form.record = kept(g.policy->record);
-      form.noun = text(g.policy->record.name);
+      form.schema = non_owning_ptr(g.policy->schema);
+      form.kind_label = to_qstring(g.policy->schema.name);
       break;
     }
   } else if (section == "services") {
-    form.record = kept(service_record());
-    form.noun = noun_of(QT_TRANSLATE_NOOP("Form", "service"));
+    form.schema = non_owning_ptr(service_schema());
+    form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "service"));
     for (const TopologyService& s : topology.services) {
       if (s.name == name) form.settings = &s.settings;
     }
   } else {
-    form.record = find_parameter(document_record(), section)->record;
-    if (section == "crews") form.noun = noun_of(QT_TRANSLATE_NOOP("Form", "crew"));
+    form.schema = find_parameter(document_schema(), section)->schema;
+    if (section == "crews")
+      form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "crew"));
     for (const TopologyCrew& c : topology.crews) {
       if (section == "crews" && c.name == name) form.settings = &c.settings;
     }
     for (const TopologyComponent& c : topology.components) {
-      const bool is_it = section == "domains"
-                             ? c.name == "domain:" + name || (c.is(Part::domain) && c.name == name)
-                             : c.name == name;
-      if (section == "crews" || !is_it) continue;
+      const bool is_match = section == "domains"
+                                ? c.name == "domain:" + name ||
+                                      (c.has_network_role(NetworkRole::domain) && c.name == name)
+                                : c.name == name;
+      if (section == "crews" || !is_match) continue;
       form.settings = c.settings.get();
-      if (section == "components") form.record = component_form(topology, c.kind, names);
-      form.noun = c.kind == nullptr ? QString() : text(c.kind->record.name);
+      if (section == "components") form.schema = common_component_schema(topology, c.kind, names);
+      form.kind_label = c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name);
       break;
     }
   }
   return form;
 }
 
-bool nests(const Parameter& key) {
-  return key.type == Type::record || key.type == Type::table || key.type == Type::choice ||
-         key.type == Type::list;
+bool has_children(const Parameter& parameter) {
+  return parameter.type == ValueType::map || parameter.type == ValueType::table ||
+         parameter.type == ValueType::choice || parameter.type == ValueType::list;
 }
 
-QStringList names_for(const Parameter& key, const Document& document, const QStringList& things) {
-  const Topology& topology = document.shown();
-  const auto fits = [&](const char* kind) { return key.refers_to.find(kind) != std::string::npos; };
-  const auto is_meant = [&](const TopologyComponent& c) {
-    if (c.is(Part::link)) return fits("link");
-    if (c.is(Part::stream)) return false;
-    if (c.is(Part::client)) return fits("client") || key.key == "between";
-    // "domain:rack-a" stands for all components in it.
-    return fits("component") ? !c.is(Part::domain) || !key.single || fits("domain")
-                             : c.is(Part::domain) && fits("domain");
+QStringList completion_names(const Parameter& parameter, const Document& document,
+                             const QStringList& selection) {
+  const Topology& topology = document.displayed_topology();
+  const auto accepts = [&](const char* kind) {
+    return parameter.refers_to.find(kind) != std::string::npos;
+  };
+  const auto is_candidate = [&](const TopologyComponent& c) {
+    if (c.has_network_role(NetworkRole::link)) return accepts("link");
+    if (c.has_network_role(NetworkRole::stream)) return false;
+    if (c.has_network_role(NetworkRole::client))
+      return accepts("client") || parameter.key == "between";
+    // Where components are expected, "domain:rack-a" means all components in that domain.
+    return accepts("component") ? !c.has_network_role(NetworkRole::domain) ||
+                                      !parameter.is_single || accepts("domain")
+                                : c.has_network_role(NetworkRole::domain) && accepts("domain");
   };
   QStringList names;
   for (const TopologyComponent& c : topology.components) {
-    const bool as_one = key.refers_to == "domain" || (key.key == "of" && c.is(Part::domain));
-    if (is_meant(c)) names << (as_one ? plain_name(c.name) : text(c.name));
+    const bool omits_prefix = parameter.refers_to == "domain" ||
+                              (parameter.key == "of" && c.has_network_role(NetworkRole::domain));
+    if (is_candidate(c)) names << (omits_prefix ? display_name(c.name) : to_qstring(c.name));
   }
   for (const TopologyGroup& g : topology.groups) {
-    if (fits("group")) names << text(g.whole_name());
-    if (key.refers_to != "member" || !things.contains(text(g.whole_name()))) continue;
-    for (const Ref member : g.all_members()) {
-      names << text(member.group ? topology.groups[member.index].name
-                                 : topology.components[member.index].name);
+    if (accepts("group")) names << to_qstring(g.declared_name());
+    if (parameter.refers_to != "member" || !selection.contains(to_qstring(g.declared_name())))
+      continue;
+    for (const EntityRef member : g.all_members()) {
+      names << to_qstring(member.is_group ? topology.groups[member.index].name
+                                          : topology.components[member.index].name);
     }
   }
   for (const TopologyService& s : topology.services) {
-    if (fits("service")) names << text(s.name);
+    if (accepts("service")) names << to_qstring(s.name);
   }
   for (const TopologyCrew& c : topology.crews) {
-    if (fits("crew")) names << text(c.name);
+    if (accepts("crew")) names << to_qstring(c.name);
   }
-  if (const Node* const types = document.loaded().root.find("types"); types && fits("type")) {
-    for (const MapEntry& type : types->entries) names << text(type.key.text);
+  if (const YamlValue* const types = document.loaded().root.find("types");
+      types && accepts("type")) {
+    for (const MapEntry& type : types->entries) names << to_qstring(type.key.text);
   }
-  for (const CataloguePart& part : catalogue_parts()) {
-    if (key.refers_to == "part") names << text(part.name);
+  for (const CatalogueEntry& entry : catalogue_entries()) {
+    if (parameter.refers_to == "part") names << to_qstring(entry.name);
   }
   names.removeDuplicates();
-  const QString prefix = key.refers_to == "domain" ? "domain:" : "";
-  names.removeIf([&](const QString& name) { return things.contains(prefix + name); });
+  const QString prefix = parameter.refers_to == "domain" ? "domain:" : "";
+  names.removeIf([&](const QString& name) { return selection.contains(prefix + name); });
   return names;
 }
 

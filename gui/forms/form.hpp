@@ -1,4 +1,4 @@
-// Which declaration the form of a thing is made from, and what is set of it.
+// Finds the schema and current settings from which the property sheet builds an element's form.
 #pragma once
 
 #include <memory>
@@ -9,20 +9,22 @@
 
 namespace nines::gui {
 
-struct Form {
-  std::shared_ptr<const Record> record;
-  const Settings* settings = nullptr;  ///< null: nobody could make it out yet
-  QString noun;                        ///< what it is: "node", "primary_replica"
+struct FormSpec {
+  std::shared_ptr<const MapSchema> schema;
+  const Settings* settings = nullptr;  ///< null if the element could not be resolved
+  QString kind_label;                  ///< e.g. "node" or "primary_replica"
 };
 
-/// Of the first of several things that are written in one section; of components of several kinds
-/// with what all of them have.
-Form form_of(const Topology& topology, const std::string& section, const QStringList& names);
+/// Returns the form of `names.front()`, which is in `section`. For components of different kinds,
+/// the schema has only the keys that they all share.
+FormSpec make_form_spec(const Topology& topology, const std::string& section,
+                        const QStringList& names);
 
-/// Returns whether a key holds other keys or entries.
-bool nests(const Parameter& key);
+/// Returns true if the parameter's value holds nested keys or entries.
+bool has_children(const Parameter& parameter);
 
-/// What a key may name: of the kinds that it refers to, and not the things themselves.
-QStringList names_for(const Parameter& key, const Document& document, const QStringList& things);
+/// Returns the names that `parameter` may refer to, except those in `selection`.
+QStringList completion_names(const Parameter& parameter, const Document& document,
+                             const QStringList& selection);
 
 }  // namespace nines::gui

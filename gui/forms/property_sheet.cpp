@@ -12,86 +12,92 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
-#include "gui/charts/figures.hpp"
+#include "gui/charts/result_charts.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/check.hpp"
-#include "topologies/language/law_text.hpp"
+#include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr int kNumber = Qt::UserRole + 1;
+constexpr int kRowIndexRole = Qt::UserRole + 1;
 
-bool is_law(const Parameter& p) { return p.type == Type::law || p.type == Type::mean; }
-
-/// The law that a text stands for, if it does.
-LawPtr law_of(const Parameter& p, const std::string& value) {
-  if (p.type == Type::mean) {
-    const Parsed<double> mean = parse_quantity(value, Dimension::duration);
-    return mean.value && *mean.value > 0 ? exponential(*mean.value) : nullptr;
-  }
-  return parse_law(value,
-                   [](const std::string&, std::string& why) {
-                     why = "";
-                     return std::optional<std::string>();
-                   })
-      .law;
+bool takes_distribution(const Parameter& p) {
+  return p.type == ValueType::distribution || p.type == ValueType::mean_time;
 }
 
-const Settings* inside(const Settings* settings, const std::string& key) {
+/// Parses `value` as a distribution, or as the mean of an exponential. Returns null if invalid.
+DistributionPtr try_parse_distribution(const Parameter& p, const std::string& value) {
+  if (p.type == ValueType::mean_time) {
+    const ParseResult<double> mean = parse_quantity(value, Dimension::duration);
+    return mean.value && *mean.value > 0 ? exponential(*mean.value) : nullptr;
+  }
+  return parse_distribution(value,
+                            [](const std::string&, std::string& error) {
+                              error = "";
+                              return std::optional<std::string>();
+                            })
+      .distribution;
+}
+
+const Settings* nested_settings(const Settings* settings, const std::string& key) {
   if (settings == nullptr || !settings->has(key)) return nullptr;
   return std::get_if<Settings>(&settings->at(key).value);
 }
 
-const Settings* entry_in(const Settings* settings, const std::string& key,
-                         const std::string& name) {
+const Settings* entry_settings(const Settings* settings, const std::string& key,
+                               const std::string& name) {
   if (settings == nullptr || !settings->has(key)) return nullptr;
-  const auto* entries = std::get_if<std::vector<Entry>>(&settings->at(key).value);
+  const auto* entries = std::get_if<std::vector<TableEntry>>(&settings->at(key).value);
   if (entries == nullptr) return nullptr;
-  const auto at = std::find_if(entries->begin(), entries->end(),
-                               [&](const Entry& e) { return e.name.name == name; });
-  return at == entries->end() ? nullptr : &at->settings;
+  const auto it = std::find_if(entries->begin(), entries->end(),
+                               [&](const TableEntry& e) { return e.name.name == name; });
+  return it == entries->end() ? nullptr : &it->settings;
 }
 
-QString range_of(const Parameter& p) {
-  const auto value = [&](double v) {
-    if (p.type == Type::mean || (p.type == Type::quantity && p.dimension == Dimension::duration)) {
-      return duration(v);
+QString format_allowed_range(const Parameter& p) {
+  const auto format_bound = [&](double v) {
+    if (p.type == ValueType::mean_time ||
+        (p.type == ValueType::quantity && p.dimension == Dimension::duration)) {
+      return format_duration(v);
     }
-    return quantity(v, p.type == Type::quantity && p.dimension == Dimension::fraction
-                           ? Quantity::share
-                           : Quantity::number);
+    return format_value(v, p.type == ValueType::quantity && p.dimension == Dimension::fraction
+                               ? DisplayUnit::percent
+                               : DisplayUnit::number);
   };
-  const bool low = p.low > 0 || p.low_open || p.type == Type::count;
-  const bool high = p.high < 1e300;
-  if (!low && !high) return {};
-  if (low && high) return QStringLiteral("%1 … %2").arg(value(p.low), value(p.high));
-  if (high) return QStringLiteral("≤ %1").arg(value(p.high));
-  return QStringLiteral("%1 %2").arg(p.low_open ? ">" : "≥", value(p.low));
+  const bool has_min = p.min > 0 || p.min_exclusive || p.type == ValueType::count;
+  const bool has_max = p.max < 1e300;
+  if (!has_min && !has_max) return {};
+  if (has_min && has_max)
+    return QStringLiteral("%1 … %2").arg(format_bound(p.min), format_bound(p.max));
+  if (has_max) return QStringLiteral("≤ %1").arg(format_bound(p.max));
+  return QStringLiteral("%1 %2").arg(p.min_exclusive ? ">" : "≥", format_bound(p.min));
 }
 
-/// An older form of a key is offered only beside another one, and today's form not beside any.
-bool is_offered(const Parameter& p, const Record& record, const Settings* settings) {
-  const std::string& today = p.today.empty() ? p.key : p.today;
-  const bool is_older = std::ranges::any_of(record.parameters, [&](const Parameter& other) {
-    return other.today == today && settings != nullptr && settings->given(other.key);
+/// Returns whether to list an unset key. A legacy key is listed only if the element already uses a
+/// legacy form of the same setting; its replacement is listed only if the element does not.
+bool should_offer_key(const Parameter& p, const MapSchema& schema, const Settings* settings) {
+  const std::string& current_key = p.replaced_by.empty() ? p.key : p.replaced_by;
+  const bool uses_legacy_key = std::ranges::any_of(schema.parameters, [&](const Parameter& other) {
+    return other.replaced_by == current_key && settings != nullptr &&
+           settings->is_explicit(other.key);
   });
-  return is_older != p.today.empty();
+  return uses_legacy_key != p.replaced_by.empty();
 }
 
 }  // namespace
 
 PropertySheet::PropertySheet(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
-  title_ = new QLabel;
-  title_->setTextFormat(Qt::RichText);
-  title_->setMargin(kSpace);
-  title_->setWordWrap(true);
+  title_label_ = new QLabel;
+  title_label_->setTextFormat(Qt::RichText);
+  title_label_->setMargin(kSpacing);
+  title_label_->setWordWrap(true);
   tree_ = new QTreeWidget;
   tree_->setColumnCount(2);
   tree_->setObjectName("properties");
@@ -106,51 +112,55 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   tree_->installEventFilter(this);
   tree_->setItemDelegate(new ValueDelegate(*this));
   tree_->setContextMenuPolicy(Qt::CustomContextMenu);
-  help_ = new QTextBrowser;
-  help_->setFrameShape(QFrame::NoFrame);
-  help_->setObjectName("help");
-  law_ = new ChartView;
-  law_->setMinimumSize(180, 150);
-  law_->hide();
-  auto* below = new QSplitter(Qt::Vertical);
-  below->addWidget(help_);
-  below->addWidget(law_);
-  auto* split = new QSplitter(Qt::Vertical);
-  split->addWidget(tree_);
-  split->addWidget(below);
-  // A text browser asks for all the room that it can get.
-  for (QWidget* widget : std::initializer_list<QWidget*>{tree_, below})
+  help_browser_ = new QTextBrowser;
+  help_browser_->setFrameShape(QFrame::NoFrame);
+  help_browser_->setObjectName("help");
+  distribution_view_ = new ChartView;
+  distribution_view_->setMinimumSize(180, 150);
+  distribution_view_->hide();
+  auto* help_splitter = new QSplitter(Qt::Vertical);
+  help_splitter->addWidget(help_browser_);
+  help_splitter->addWidget(distribution_view_);
+  auto* main_splitter = new QSplitter(Qt::Vertical);
+  main_splitter->addWidget(tree_);
+  main_splitter->addWidget(help_splitter);
+  // Ignore size hints, because a QTextBrowser asks for all the height it can get.
+  for (QWidget* widget : std::initializer_list<QWidget*>{tree_, help_splitter})
     widget->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-  split->setStretchFactor(0, 3);
-  split->setStretchFactor(1, 1);
-  split->setSizes({3000, 1000});
+  main_splitter->setStretchFactor(0, 3);
+  main_splitter->setStretchFactor(1, 1);
+  main_splitter->setSizes({3000, 1000});
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
-  layout->addWidget(title_);
-  layout->addWidget(split);
+  layout->addWidget(title_label_);
+  layout->addWidget(main_splitter);
   connect(&document_, &Document::changed, this, &PropertySheet::rebuild);
   connect(tree_, &QTreeWidget::currentItemChanged, this,
-          [this](QTreeWidgetItem* row, QTreeWidgetItem*) { explain(row); });
+          [this](QTreeWidgetItem* row, QTreeWidgetItem*) { show_help(row); });
   connect(tree_, &QTreeWidget::itemActivated, this, [this](QTreeWidgetItem* row, int) {
-    if (at(row).adds_to != nullptr) add_entry(row);
+    if (row_info(row).new_entry_schema != nullptr) add_entry(row);
   });
   connect(tree_, &QTreeWidget::itemClicked, this, [this](QTreeWidgetItem* row, int column) {
-    if (at(row).adds_to != nullptr) {
+    if (row_info(row).new_entry_schema != nullptr) {
       add_entry(row);
     } else if (column == 1) {
       tree_->editItem(row, 1);
     }
   });
-  connect(tree_, &QTreeWidget::customContextMenuRequested, this, [this](QPoint where) {
-    QTreeWidgetItem* row = tree_->itemAt(where);
-    if (row == nullptr || (written(at(row).path).isEmpty() && !differs(at(row).path))) return;
+  connect(tree_, &QTreeWidget::customContextMenuRequested, this, [this](QPoint click_pos) {
+    QTreeWidgetItem* row = tree_->itemAt(click_pos);
+    if (row == nullptr ||
+        (source_text(row_info(row).path).isEmpty() && !has_mixed_values(row_info(row).path)))
+      return;
     QMenu menu(this);
-    menu.addAction(tr("Take out"), this,
-                   [this, path = at(row).path, name = row->text(0)] { take_out(path, name); });
-    menu.exec(tree_->viewport()->mapToGlobal(where));
+    menu.addAction(tr("Take out"), this, [this, path = row_info(row).path, name = row->text(0)] {
+      remove_key(path, name);
+    });
+    menu.exec(tree_->viewport()->mapToGlobal(click_pos));
   });
-  connect(title_, &QLabel::linkActivated, this, [this] { Q_EMIT rename_asked(thing_); });
+  connect(title_label_, &QLabel::linkActivated, this,
+          [this] { Q_EMIT rename_requested(element_); });
   retranslate();
 }
 
@@ -160,21 +170,21 @@ void PropertySheet::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-/// By keyboard the value of a row is edited, whichever of its two cells is current.
+/// Sends key presses to the value column, whichever cell of the row is current.
 bool PropertySheet::eventFilter(QObject* watched, QEvent* event) {
   QTreeWidgetItem* const row = tree_->currentItem();
   if (watched != tree_ || event->type() != QEvent::KeyPress || row == nullptr ||
       (row->flags() & Qt::ItemIsEditable) == 0) {
     return QWidget::eventFilter(watched, event);
   }
-  const auto& press = *static_cast<QKeyEvent*>(event);
-  const bool opens =
-      press.key() == Qt::Key_F2 || press.key() == Qt::Key_Return || press.key() == Qt::Key_Enter;
-  const bool types = !press.text().isEmpty() && press.text().front().isPrint();
-  if (opens || types) tree_->setCurrentItem(row, 1);
-  // Keys that an open editor ignores arrive here too.
-  if (opens && tree_->indexWidget(tree_->currentIndex()) == nullptr) tree_->editItem(row, 1);
-  return opens;
+  const auto& key_event = *static_cast<QKeyEvent*>(event);
+  const bool is_edit_key = key_event.key() == Qt::Key_F2 || key_event.key() == Qt::Key_Return ||
+                           key_event.key() == Qt::Key_Enter;
+  const bool is_printable = !key_event.text().isEmpty() && key_event.text().front().isPrint();
+  if (is_edit_key || is_printable) tree_->setCurrentItem(row, 1);
+  // Open only if no editor is open yet: keys that an open editor ignores arrive here too.
+  if (is_edit_key && tree_->indexWidget(tree_->currentIndex()) == nullptr) tree_->editItem(row, 1);
+  return is_edit_key;
 }
 
 void PropertySheet::edit_adjacent(Direction direction) {
@@ -195,7 +205,7 @@ void PropertySheet::edit_adjacent(Direction direction) {
 }
 
 void PropertySheet::commit() {
-  // Asked itself: a window that is not the active one has no focus that its editor could lose.
+  // Commit explicitly: in an inactive window, the editor has no focus to lose.
   if (QWidget* editor = tree_->indexWidget(tree_->currentIndex()); editor != nullptr) {
     Q_EMIT tree_->itemDelegate()->commitData(editor);
     Q_EMIT tree_->itemDelegate()->closeEditor(editor);
@@ -206,126 +216,130 @@ void PropertySheet::commit() {
 void PropertySheet::retranslate() {
   tree_->setHeaderLabels({tr("Key"), tr("Value")});
   tree_->setAccessibleName(tr("Properties"));
-  help_->setAccessibleName(tr("What the key means"));
+  help_browser_->setAccessibleName(tr("What the key means"));
   rebuild();
 }
 
-const PropertySheet::At& PropertySheet::at(const QTreeWidgetItem* row) const {
-  return rows_[static_cast<std::size_t>(row->data(0, kNumber).toInt())];
+const PropertySheet::RowInfo& PropertySheet::row_info(const QTreeWidgetItem* row) const {
+  return row_infos_[static_cast<std::size_t>(row->data(0, kRowIndexRole).toInt())];
 }
 
-void PropertySheet::show_things(const QStringList& names) {
-  if (names == things_) return;
-  things_ = names;
-  thing_ = names.value(0);
+void PropertySheet::set_selection(const QStringList& names) {
+  if (names == selection_) return;
+  selection_ = names;
+  element_ = names.value(0);
   rebuild();
 }
 
-/// Of a mixed selection the components; and where all but the first are written, each entry once.
-void PropertySheet::find_others() {
-  const Node& root = document_.loaded().root;
+/// Narrows the selection to one section, preferring components, and fills `other_paths_`.
+void PropertySheet::resolve_selection() {
+  const YamlValue& root = document_.loaded().root;
   std::vector<KeyPath> paths;
-  for (const QString& name : things_) {
-    const auto at = written_at(root, name.toStdString());
-    paths.push_back(at ? KeyPath{at->section, at->key} : KeyPath{"", ""});
+  for (const QString& name : selection_) {
+    const auto location = locate_entry(root, name.toStdString());
+    paths.push_back(location ? KeyPath{location->section, location->key} : KeyPath{"", ""});
   }
-  const bool components = std::any_of(paths.begin(), paths.end(),
-                                      [](const KeyPath& path) { return path[0] == "components"; });
-  const std::string section = components ? "components" : paths.empty() ? "" : paths.front()[0];
-  others_.clear();
-  QStringList things;
+  const bool has_components = std::any_of(
+      paths.begin(), paths.end(), [](const KeyPath& path) { return path[0] == "components"; });
+  const std::string section = has_components ? "components" : paths.empty() ? "" : paths.front()[0];
+  other_paths_.clear();
+  QStringList kept_names;
   for (std::size_t i = 0; i < paths.size(); ++i) {
     if (paths[i][0] != section) continue;
-    things << things_[static_cast<qsizetype>(i)];
-    if (std::find(others_.begin(), others_.end(), paths[i]) == others_.end()) {
-      others_.push_back(paths[i]);
+    kept_names << selection_[static_cast<qsizetype>(i)];
+    if (std::find(other_paths_.begin(), other_paths_.end(), paths[i]) == other_paths_.end()) {
+      other_paths_.push_back(paths[i]);
     }
   }
-  if (!others_.empty()) others_.erase(others_.begin());
-  things_ = things;
-  thing_ = things.value(0);
+  if (!other_paths_.empty()) other_paths_.erase(other_paths_.begin());
+  selection_ = kept_names;
+  element_ = kept_names.value(0);
 }
 
-std::vector<KeyPath> PropertySheet::everywhere(const KeyPath& path) const {
-  std::vector<KeyPath> all{path};
-  for (const KeyPath& other : others_) {
-    all.push_back(path);
-    std::copy(other.begin(), other.end(), all.back().begin());
+std::vector<KeyPath> PropertySheet::paths_in_selection(const KeyPath& path) const {
+  std::vector<KeyPath> all_paths{path};
+  for (const KeyPath& other : other_paths_) {
+    all_paths.push_back(path);
+    std::copy(other.begin(), other.end(), all_paths.back().begin());
   }
-  return all;
+  return all_paths;
 }
 
-bool PropertySheet::differs(const KeyPath& path) const {
-  const std::vector<KeyPath> all = everywhere(path);
-  return std::any_of(all.begin(), all.end(),
-                     [&](const KeyPath& own) { return written(own) != written(path); });
-}
-
-bool PropertySheet::change(const QString& what, const KeyPath& path,
-                           const std::function<bool(DocumentEdit&, const KeyPath&)>& each) {
-  const std::vector<KeyPath> all = everywhere(path);
-  return document_.change(what, [&](DocumentEdit& edit) {
-    return std::all_of(all.begin(), all.end(), [&](const KeyPath& own) { return each(edit, own); });
+bool PropertySheet::has_mixed_values(const KeyPath& path) const {
+  const std::vector<KeyPath> all_paths = paths_in_selection(path);
+  return std::any_of(all_paths.begin(), all_paths.end(), [&](const KeyPath& key_path) {
+    return source_text(key_path) != source_text(path);
   });
 }
 
-/// The value as it stands in the text; of a plain one without quotes.
-QString PropertySheet::written(const KeyPath& path) const {
-  const Node* node = find_node(document_.loaded().root, path);
-  if (node == nullptr || node->kind == Node::Kind::null) return {};
-  if (node->kind == Node::Kind::scalar) return text(node->text);
-  const std::string_view all = document_.text();
-  return QString::fromUtf8(all.data() + node->place.begin,
-                           static_cast<int>(node->place.end - node->place.begin));
+bool PropertySheet::apply_to_selection(
+    const QString& description, const KeyPath& path,
+    const std::function<bool(DocumentEdit&, const KeyPath&)>& edit_path) {
+  const std::vector<KeyPath> all_paths = paths_in_selection(path);
+  return document_.apply_edit(description, [&](DocumentEdit& edit) {
+    return std::all_of(all_paths.begin(), all_paths.end(),
+                       [&](const KeyPath& key_path) { return edit_path(edit, key_path); });
+  });
 }
 
-/// The same to be edited: a list of words in one line, parted by commas.
-QString PropertySheet::in_field(const KeyPath& path) const {
-  if (differs(path)) return {};
-  const Node* node = find_node(document_.loaded().root, path);
-  if (node == nullptr || node->kind != Node::Kind::sequence) return written(path);
-  QStringList words;
-  for (const Node& item : node->items) {
-    if (item.kind != Node::Kind::scalar) return written(path);
-    words << text(item.text);
+/// Returns the value at `path` as written in the file; a scalar is returned without its quotes.
+QString PropertySheet::source_text(const KeyPath& path) const {
+  const YamlValue* node = find_node(document_.loaded().root, path);
+  if (node == nullptr || node->kind == YamlValue::Kind::null) return {};
+  if (node->kind == YamlValue::Kind::scalar) return to_qstring(node->text);
+  const std::string_view yaml = document_.text();
+  return QString::fromUtf8(yaml.data() + node->span.begin,
+                           static_cast<int>(node->span.end - node->span.begin));
+}
+
+/// Returns the text to edit: a list of scalars is comma-separated, and mixed values give "".
+QString PropertySheet::editor_text(const KeyPath& path) const {
+  if (has_mixed_values(path)) return {};
+  const YamlValue* node = find_node(document_.loaded().root, path);
+  if (node == nullptr || node->kind != YamlValue::Kind::sequence) return source_text(path);
+  QStringList item_texts;
+  for (const YamlValue& item : node->items) {
+    if (item.kind != YamlValue::Kind::scalar) return source_text(path);
+    item_texts << to_qstring(item.text);
   }
-  return words.join(", ");
+  return item_texts.join(", ");
 }
 
 QTreeWidgetItem* PropertySheet::add_row(QTreeWidgetItem* parent, const QString& key,
-                                        const At& where) {
+                                        const RowInfo& info) {
   auto* row = parent == nullptr ? new QTreeWidgetItem(tree_) : new QTreeWidgetItem(parent);
   row->setText(0, key);
-  row->setData(0, kNumber, static_cast<int>(rows_.size()));
-  rows_.push_back(where);
+  row->setData(0, kRowIndexRole, static_cast<int>(row_infos_.size()));
+  row_infos_.push_back(info);
   return row;
 }
 
-void PropertySheet::add_rows(QTreeWidgetItem* parent, const Record& record, const KeyPath& path,
+void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                              const Settings* settings) {
   const Theme theme = theme_of(palette());
-  for (const Parameter& p : record.parameters) {
-    if (!p.later.empty() || p.type == Type::positions) continue;
-    KeyPath own = path;
-    own.push_back(p.key);
-    const QString value = written(own);
-    if (value.isEmpty() && !is_offered(p, record, settings)) continue;
-    QTreeWidgetItem* row = add_row(parent, text(p.key), {own, &p, nullptr});
+  for (const Parameter& p : schema.parameters) {
+    if (!p.missing_feature.empty() || p.type == ValueType::positions) continue;
+    KeyPath key_path = path;
+    key_path.push_back(p.key);
+    const QString value = source_text(key_path);
+    if (value.isEmpty() && !should_offer_key(p, schema, settings)) continue;
+    QTreeWidgetItem* row = add_row(parent, to_qstring(p.key), {key_path, &p, nullptr});
     const Setting* setting =
         settings != nullptr && settings->has(p.key) ? &settings->at(p.key) : nullptr;
-    const bool is_nested = nests(p);
-    if (!is_nested && differs(own)) {
+    const bool is_nested = has_children(p);
+    if (!is_nested && has_mixed_values(key_path)) {
       row->setText(1, tr("several values"));
-      row->setForeground(1, theme.warm);
+      row->setForeground(1, theme.warning);
       row->setFlags(row->flags() | Qt::ItemIsEditable);
     } else if (!value.isEmpty() && !is_nested) {
-      row->setText(1, in_field(own).simplified());
+      row->setText(1, editor_text(key_path).simplified());
       row->setFlags(row->flags() | Qt::ItemIsEditable);
     } else if (!is_nested) {
-      // What it is without being said: by its type, or by default.
-      const bool by_type = setting != nullptr && !setting->is_default && !setting->text.empty();
-      row->setText(1, by_type ? text(setting->text) : text(p.default_text));
-      row->setForeground(1, by_type ? theme.accent : theme.faint);
+      // The key is not set here, so show the value inherited from the type, or the default.
+      const bool is_inherited =
+          setting != nullptr && !setting->is_default && !setting->text.empty();
+      row->setText(1, is_inherited ? to_qstring(setting->text) : to_qstring(p.default_text));
+      row->setForeground(1, is_inherited ? theme.accent : theme.muted_text);
       QFont font = row->font(1);
       font.setItalic(true);
       row->setFont(1, font);
@@ -336,33 +350,36 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const Record& record, cons
       font.setBold(true);
       row->setFont(0, font);
     }
-    if (p.required && value.isEmpty() && setting == nullptr) {
+    if (p.is_required && value.isEmpty() && setting == nullptr) {
       row->setText(1, tr("needed"));
       row->setForeground(1, theme.bad);
     }
-    if (p.type == Type::record) {
-      add_rows(row, *p.record, own, inside(settings, p.key));
-    } else if (p.type == Type::choice) {
+    if (p.type == ValueType::map) {
+      add_rows(row, *p.schema, key_path, nested_settings(settings, p.key));
+    } else if (p.type == ValueType::choice) {
       row->setFlags(row->flags() | Qt::ItemIsEditable);
-      const Settings* chosen = inside(settings, p.key);
-      for (const Parameter& choice : p.record->parameters) {
-        KeyPath of = own;
-        of.push_back(choice.key);
-        const bool given = chosen != nullptr && chosen->has(choice.key);
-        if (!given && written(of).isEmpty()) continue;
-        row->setText(1, text(choice.key));
-        if (choice.record) add_rows(row, *choice.record, of, inside(chosen, choice.key));
+      const Settings* chosen = nested_settings(settings, p.key);
+      for (const Parameter& choice : p.schema->parameters) {
+        KeyPath child_path = key_path;
+        child_path.push_back(choice.key);
+        const bool is_chosen = chosen != nullptr && chosen->has(choice.key);
+        if (!is_chosen && source_text(child_path).isEmpty()) continue;
+        row->setText(1, to_qstring(choice.key));
+        if (choice.schema)
+          add_rows(row, *choice.schema, child_path, nested_settings(chosen, choice.key));
       }
-    } else if (p.type == Type::table || p.type == Type::list) {
+    } else if (p.type == ValueType::table || p.type == ValueType::list) {
       std::vector<std::string> names;
       if (settings != nullptr && settings->has(p.key)) {
-        if (const auto* entries = std::get_if<std::vector<Entry>>(&settings->at(p.key).value)) {
+        if (const auto* entries =
+                std::get_if<std::vector<TableEntry>>(&settings->at(p.key).value)) {
           for (std::size_t i = 0; i < entries->size(); ++i) {
-            names.push_back(p.type == Type::list ? std::to_string(i) : (*entries)[i].name.name);
+            names.push_back(p.type == ValueType::list ? std::to_string(i)
+                                                      : (*entries)[i].name.name);
           }
         }
       }
-      if (const Node* node = find_node(document_.loaded().root, own)) {
+      if (const YamlValue* node = find_node(document_.loaded().root, key_path)) {
         for (const auto& [key, entry] : node->entries) {
           if (std::find(names.begin(), names.end(), key.text) == names.end()) {
             names.push_back(key.text);
@@ -373,18 +390,19 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const Record& record, cons
         }
       }
       for (const std::string& name : names) {
-        KeyPath of = own;
-        of.push_back(name);
-        QTreeWidgetItem* entry = add_row(row, text(name), {of, nullptr, nullptr});
+        KeyPath child_path = key_path;
+        child_path.push_back(name);
+        QTreeWidgetItem* entry = add_row(row, to_qstring(name), {child_path, nullptr, nullptr});
         bool is_number = false;
-        const int number = text(name).toInt(&is_number);
-        if (p.type == Type::list && is_number) entry->setText(0, QString::number(number + 1));
-        add_rows(entry, *p.record, of, entry_in(settings, p.key, name));
+        const int number = to_qstring(name).toInt(&is_number);
+        if (p.type == ValueType::list && is_number) entry->setText(0, QString::number(number + 1));
+        add_rows(entry, *p.schema, child_path, entry_settings(settings, p.key, name));
         entry->setExpanded(true);
       }
-      QTreeWidgetItem* add =
-          add_row(row, tr("+ add %1").arg(told(p.record->name)), {own, &p, p.record.get()});
-      add->setForeground(0, theme.accent);
+      QTreeWidgetItem* add_button_row =
+          add_row(row, tr("+ add %1").arg(translate_message(p.schema->name)),
+                  {key_path, &p, p.schema.get()});
+      add_button_row->setForeground(0, theme.accent);
       row->setText(1, names.empty() ? QString() : QString::number(names.size()));
       row->setExpanded(!names.empty());
     }
@@ -392,96 +410,102 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const Record& record, cons
 }
 
 void PropertySheet::rebuild() {
-  if (rebuilding_) return;
-  rebuilding_ = true;
-  QStringList current;
+  if (is_rebuilding_) return;
+  is_rebuilding_ = true;
+  QStringList current_keys;
   for (const QTreeWidgetItem* row = tree_->currentItem(); row != nullptr; row = row->parent()) {
-    current.prepend(row->text(0));
+    current_keys.prepend(row->text(0));
   }
-  const QSignalBlocker quiet(tree_);
+  const QSignalBlocker blocker(tree_);
   tree_->clear();
-  rows_.clear();
-  records_.clear();
-  const Node& root = document_.loaded().root;
-  const Topology& topology = document_.shown();
-  find_others();
-  const auto at = thing_.isEmpty() ? std::nullopt : written_at(root, thing_.toStdString());
-  if (!at) {
-    thing_.clear();
-    things_.clear();
-    Record record = document_record();
-    std::erase_if(record.parameters, [](const Parameter& p) {
+  row_infos_.clear();
+  schemas_.clear();
+  const YamlValue& root = document_.loaded().root;
+  const Topology& topology = document_.displayed_topology();
+  resolve_selection();
+  const auto location =
+      element_.isEmpty() ? std::nullopt : locate_entry(root, element_.toStdString());
+  if (!location) {
+    element_.clear();
+    selection_.clear();
+    MapSchema schema = document_schema();
+    std::erase_if(schema.parameters, [](const Parameter& p) {
       return p.key != "title" && p.key != "objectives" && p.key != "crews" && p.key != "faults" &&
              p.key != "work" && p.key != "services" && p.key != "alerts" && p.key != "experiments";
     });
-    title_->setText(QStringLiteral("<b>%1</b>").arg(tr("Topology")));
-    records_.push_back(std::make_shared<const Record>(std::move(record)));
-    add_rows(nullptr, *records_.back(), {}, nullptr);
+    title_label_->setText(QStringLiteral("<b>%1</b>").arg(tr("Topology")));
+    schemas_.push_back(std::make_shared<const MapSchema>(std::move(schema)));
+    add_rows(nullptr, *schemas_.back(), {}, nullptr);
   } else {
-    const KeyPath path{at->section, at->key};
-    const Form form = form_of(topology, at->section, things_);
-    records_.push_back(form.record);
+    const KeyPath path{location->section, location->key};
+    const FormSpec form = make_form_spec(topology, location->section, selection_);
+    schemas_.push_back(form.schema);
     QString title =
         QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\" style=\"color:%4\">%3</a>")
-            .arg(thing_.toHtmlEscaped().remove("domain:"), form.noun.toHtmlEscaped(), tr("rename"),
-                 theme_of(palette()).accent.name());
-    if (at->of > 1) {
+            .arg(element_.toHtmlEscaped().remove("domain:"), form.kind_label.toHtmlEscaped(),
+                 tr("rename"), theme_of(palette()).accent.name());
+    if (location->range_size > 1) {
       title += QStringLiteral("<br/><small>%1</small>")
-                   .arg(tr("written as %1, for %n alike", nullptr, static_cast<int>(at->of))
-                            .arg(text(at->key).toHtmlEscaped()));
+                   .arg(tr("written as %1, for %n alike", nullptr,
+                           static_cast<int>(location->range_size))
+                            .arg(to_qstring(location->key).toHtmlEscaped()));
     }
-    if (!others_.empty()) {
-      QStringList names = things_;
+    if (!other_paths_.empty()) {
+      QStringList names = selection_;
       for (QString& name : names) name = name.remove("domain:").toHtmlEscaped();
       title = QStringLiteral("<b>%1</b><br/><small>%2</small>")
                   .arg(names.join(", "), tr("what is written here is written to all of them"));
     }
-    title_->setText(title);
-    add_rows(nullptr, *form.record, path, form.settings);
+    title_label_->setText(title);
+    add_rows(nullptr, *form.schema, path, form.settings);
   }
-  // What is wrong with it, at its place.
+  // Show each error on the deepest row whose path contains it.
   const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.loaded().diagnostics) {
-    const KeyPath path = path_at(root, d.place.begin);
-    QTreeWidgetItem* best = nullptr;
-    std::size_t length = 0;
+  for (const Diagnostic& d : document_.loaded().errors) {
+    const KeyPath path = key_path_at(root, d.span.begin);
+    QTreeWidgetItem* best_row = nullptr;
+    std::size_t best_depth = 0;
     for (QTreeWidgetItemIterator it(tree_); *it != nullptr; ++it) {
-      const At& where = this->at(*it);
-      if (where.adds_to != nullptr || where.path.size() > path.size() ||
-          where.path.size() <= length ||
-          !std::equal(where.path.begin(), where.path.end(), path.begin())) {
+      const RowInfo& info = this->row_info(*it);
+      if (info.new_entry_schema != nullptr || info.path.size() > path.size() ||
+          info.path.size() <= best_depth ||
+          !std::equal(info.path.begin(), info.path.end(), path.begin())) {
         continue;
       }
-      best = *it;
-      length = where.path.size();
+      best_row = *it;
+      best_depth = info.path.size();
     }
-    if (best == nullptr) continue;
-    const QString message = told(d.message) + (d.hint.empty() ? "" : "\n" + told(d.hint));
+    if (best_row == nullptr) continue;
+    const QString message =
+        translate_message(d.message) + (d.hint.empty() ? "" : "\n" + translate_message(d.hint));
     for (int column : {0, 1}) {
-      best->setForeground(column, theme.bad);
-      best->setToolTip(column, message);
+      best_row->setForeground(column, theme.bad);
+      best_row->setToolTip(column, message);
     }
-    if (best->text(1).isEmpty()) best->setText(1, told(d.message));
+    if (best_row->text(1).isEmpty()) best_row->setText(1, translate_message(d.message));
   }
   tree_->resizeColumnToContents(0);
-  tree_->setColumnWidth(0, std::clamp(tree_->columnWidth(0), scaled(110), scaled(150)));
-  QTreeWidgetItem* back = nullptr;
-  for (int i = 0; i < current.size(); ++i) {
+  tree_->setColumnWidth(0, std::clamp(tree_->columnWidth(0), scaled_px(110), scaled_px(150)));
+  QTreeWidgetItem* restored_row = nullptr;
+  for (int i = 0; i < current_keys.size(); ++i) {
     QTreeWidgetItem* next = nullptr;
-    const int count = back == nullptr ? tree_->topLevelItemCount() : back->childCount();
+    const int count =
+        restored_row == nullptr ? tree_->topLevelItemCount() : restored_row->childCount();
     for (int k = 0; k < count && next == nullptr; ++k) {
-      QTreeWidgetItem* row = back == nullptr ? tree_->topLevelItem(k) : back->child(k);
-      if (row->text(0) == current[i]) next = row;
+      QTreeWidgetItem* row =
+          restored_row == nullptr ? tree_->topLevelItem(k) : restored_row->child(k);
+      if (row->text(0) == current_keys[i]) next = row;
     }
     if (next == nullptr) break;
-    back = next;
+    restored_row = next;
   }
-  if (back != nullptr) tree_->setCurrentItem(back, 1, QItemSelectionModel::NoUpdate);
-  explain(back);
-  rebuilding_ = false;
+  if (restored_row != nullptr)
+    tree_->setCurrentItem(restored_row, 1, QItemSelectionModel::NoUpdate);
+  show_help(restored_row);
+  is_rebuilding_ = false;
 }
 
-QTreeWidgetItem* PropertySheet::row(const QStringList& keys) const {
+QTreeWidgetItem* PropertySheet::find_row(const QStringList& keys) const {
   QTreeWidgetItem* row = nullptr;
   for (const QString& key : keys) {
     QTreeWidgetItem* next = nullptr;
@@ -497,117 +521,125 @@ QTreeWidgetItem* PropertySheet::row(const QStringList& keys) const {
 }
 
 void PropertySheet::set_value(QTreeWidgetItem* row, const QString& value) {
-  const At where = at(row);
-  if (where.parameter != nullptr) write(where.path, where.parameter->type, value);
+  const RowInfo info = row_info(row);
+  if (info.parameter != nullptr) write_value(info.path, info.parameter->type, value);
 }
 
-void PropertySheet::write(const KeyPath& path, Type type, const QString& value) {
-  if (value == in_field(path) && !differs(path)) return;
-  std::string by = value.toStdString();
-  const QString key = text(path.back());
-  const bool many = type == Type::names || type == Type::bundles || type == Type::numbers;
-  if (by.empty()) {
-    take_out(path, key);
+void PropertySheet::write_value(const KeyPath& path, ValueType type, const QString& value) {
+  if (value == editor_text(path) && !has_mixed_values(path)) return;
+  std::string yaml_value = value.toStdString();
+  const QString key = to_qstring(path.back());
+  const bool takes_list =
+      type == ValueType::names || type == ValueType::tagged_names || type == ValueType::numbers;
+  if (yaml_value.empty()) {
+    remove_key(path, key);
     return;
   }
-  // What is chosen already keeps its settings.
-  const auto keeps = [type, chosen = by](const Node* now) {
-    return type == Type::choice && now != nullptr &&
-           (now->text == chosen || now->find(chosen) != nullptr);
+  // Picking the current choice again must not reset its settings.
+  const auto is_already_chosen = [type, chosen = yaml_value](const YamlValue* current_value) {
+    return type == ValueType::choice && current_value != nullptr &&
+           (current_value->text == chosen || current_value->find(chosen) != nullptr);
   };
-  if (type == Type::choice) {
-    by = "{" + by + ": {}}";
-  } else if (many && (by.front() == '[' || by.front() == '{')) {
-    // As it is: a list in YAML.
-  } else if (many && by.find(',') != std::string::npos) {
+  if (type == ValueType::choice) {
+    yaml_value = "{" + yaml_value + ": {}}";
+  } else if (takes_list && (yaml_value.front() == '[' || yaml_value.front() == '{')) {
+    // The user typed a YAML list or map: write it unchanged.
+  } else if (takes_list && yaml_value.find(',') != std::string::npos) {
     std::vector<std::string> items;
     for (const QString& item : value.split(',', Qt::SkipEmptyParts)) {
       items.push_back(item.trimmed().toStdString());
     }
-    by = yaml_list(items);
+    yaml_value = yaml_list(items);
   } else {
-    by = yaml_text(by, true);
+    yaml_value = yaml_scalar(yaml_value, true);
   }
-  change(tr("Set %1").arg(key), path, [&](DocumentEdit& edit, const KeyPath& own) {
-    return keeps(edit.find(own)) || edit.set(own, by);
+  apply_to_selection(tr("Set %1").arg(key), path, [&](DocumentEdit& edit, const KeyPath& key_path) {
+    return is_already_chosen(edit.find(key_path)) || edit.set(key_path, yaml_value);
   });
 }
 
 void PropertySheet::add_entry(QTreeWidgetItem* row) {
-  const At where = at(row);
-  if (where.parameter->type == Type::list) {
-    change(tr("Add %1").arg(told(where.adds_to->name)), where.path,
-           [](DocumentEdit& edit, const KeyPath& own) { return edit.append(own, "{}"); });
+  const RowInfo info = row_info(row);
+  if (info.parameter->type == ValueType::list) {
+    apply_to_selection(
+        tr("Add %1").arg(translate_message(info.new_entry_schema->name)), info.path,
+        [](DocumentEdit& edit, const KeyPath& key_path) { return edit.append(key_path, "{}"); });
     return;
   }
-  bool yes = false;
-  const QString name = QInputDialog::getText(this, tr("Add %1").arg(told(where.adds_to->name)),
-                                             tr("Its name:"), QLineEdit::Normal, {}, &yes)
-                           .trimmed();
-  if (!yes || name.isEmpty()) return;
-  if (const std::string why = why_no_name({}, name.toStdString()); !why.empty()) {
-    help_->setHtml(told(why).toHtmlEscaped());
+  bool accepted = false;
+  const QString name =
+      QInputDialog::getText(this, tr("Add %1").arg(translate_message(info.new_entry_schema->name)),
+                            tr("Its name:"), QLineEdit::Normal, {}, &accepted)
+          .trimmed();
+  if (!accepted || name.isEmpty()) return;
+  if (const std::string error = validate_new_name({}, name.toStdString()); !error.empty()) {
+    help_browser_->setHtml(translate_message(error).toHtmlEscaped());
     return;
   }
-  KeyPath path = where.path;
+  KeyPath path = info.path;
   path.push_back(name.toStdString());
-  const std::vector<KeyPath> all = everywhere(path);
-  const auto is_there = [&](const KeyPath& own) {
-    return find_node(document_.loaded().root, own) != nullptr;
+  const std::vector<KeyPath> all_paths = paths_in_selection(path);
+  const auto key_exists = [&](const KeyPath& key_path) {
+    return find_node(document_.loaded().root, key_path) != nullptr;
   };
-  if (std::all_of(all.begin(), all.end(), is_there)) {
-    help_->setHtml(tr("There is a %1 already.").arg(name.toHtmlEscaped()));
+  if (std::all_of(all_paths.begin(), all_paths.end(), key_exists)) {
+    help_browser_->setHtml(tr("There is a %1 already.").arg(name.toHtmlEscaped()));
     return;
   }
-  // A failure mode needs two figures: ones to begin with.
-  const bool failure = where.adds_to->name == "failure mode";
-  change(tr("Add %1").arg(name), path, [&](DocumentEdit& edit, const KeyPath& own) {
-    return edit.find(own) != nullptr || edit.set(own, failure ? "{mttf: 1y, mttr: 4h}" : "{}");
-  });
+  // A failure mode needs `mttf` and `mttr`, so start it with example values.
+  const bool is_failure_mode = info.new_entry_schema->name == "failure mode";
+  apply_to_selection(tr("Add %1").arg(name), path,
+                     [&](DocumentEdit& edit, const KeyPath& key_path) {
+                       return edit.find(key_path) != nullptr ||
+                              edit.set(key_path, is_failure_mode ? "{mttf: 1y, mttr: 4h}" : "{}");
+                     });
 }
 
-void PropertySheet::take_out(const KeyPath& path, const QString& name) {
-  const Node& root = document_.loaded().root;
-  change(tr("Take out %1").arg(name), path, [&](DocumentEdit& edit, const KeyPath& own) {
-    return find_node(root, own) == nullptr || edit.erase(own);
-  });
+void PropertySheet::remove_key(const KeyPath& path, const QString& name) {
+  const YamlValue& root = document_.loaded().root;
+  apply_to_selection(tr("Take out %1").arg(name), path,
+                     [&](DocumentEdit& edit, const KeyPath& key_path) {
+                       return find_node(root, key_path) == nullptr || edit.erase(key_path);
+                     });
 }
 
-void PropertySheet::explain(QTreeWidgetItem* row) {
-  const At* where = row == nullptr ? nullptr : &at(row);
-  const Parameter* p = where == nullptr ? nullptr : where->parameter;
+void PropertySheet::show_help(QTreeWidgetItem* row) {
+  const RowInfo* info = row == nullptr ? nullptr : &row_info(row);
+  const Parameter* p = info == nullptr ? nullptr : info->parameter;
   if (p == nullptr) {
-    help_->setHtml(row == nullptr ? tr("Select a row to read what it means.") : QString());
-    law_->hide();
+    help_browser_->setHtml(row == nullptr ? tr("Select a row to read what it means.") : QString());
+    distribution_view_->hide();
     return;
   }
   QString html = QStringLiteral("<p><b>%1</b></p><p>%2</p><p>")
-                     .arg(text(p->key), told(p->help).toHtmlEscaped());
-  if (!nests(*p)) html += told(expected_of(*p)).toHtmlEscaped();
-  if (p->type == Type::quantity || p->type == Type::mean || p->type == Type::law) {
-    const Dimension dimension = p->type == Type::quantity ? p->dimension : Dimension::duration;
-    const std::string_view examples = examples_of(dimension);
+                     .arg(to_qstring(p->key), translate_message(p->help).toHtmlEscaped());
+  if (!has_children(*p)) html += translate_message(describe_expected(*p)).toHtmlEscaped();
+  if (p->type == ValueType::quantity || p->type == ValueType::mean_time ||
+      p->type == ValueType::distribution) {
+    const Dimension dimension = p->type == ValueType::quantity ? p->dimension : Dimension::duration;
+    const std::string_view examples = example_values(dimension);
     html += ": " + QString::fromUtf8(examples.data(), static_cast<int>(examples.size()));
   }
-  const QString range = range_of(*p);
+  const QString range = format_allowed_range(*p);
   if (!range.isEmpty()) html += "<br/>" + range.toHtmlEscaped();
   if (!p->default_text.empty()) {
     html += "<br/>" + tr("by default %1: %2")
-                          .arg(text(p->default_text).toHtmlEscaped(),
-                               told(p->default_source).toHtmlEscaped());
+                          .arg(to_qstring(p->default_text).toHtmlEscaped(),
+                               translate_message(p->default_source).toHtmlEscaped());
   }
   if (!row->toolTip(1).isEmpty()) {
     html += QStringLiteral("</p><p style=\"color:%1\">%2")
                 .arg(theme_of(palette()).bad.name(), row->toolTip(1).toHtmlEscaped());
   }
-  help_->setHtml(html + "</p>");
-  const LawPtr law =
-      is_law(*p) && !row->text(1).isEmpty() ? law_of(*p, row->text(1).toStdString()) : nullptr;
-  law_->setVisible(law != nullptr);
-  if (!law) return;
-  Chart chart = law_chart(*law);
+  help_browser_->setHtml(html + "</p>");
+  const DistributionPtr distribution = takes_distribution(*p) && !row->text(1).isEmpty()
+                                           ? try_parse_distribution(*p, row->text(1).toStdString())
+                                           : nullptr;
+  distribution_view_->setVisible(distribution != nullptr);
+  if (!distribution) return;
+  Chart chart = make_distribution_chart(*distribution);
   chart.title = row->text(1).toStdString();
-  law_->show_chart(chart);
+  distribution_view_->show_chart(chart);
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,5 @@
-// Property sheet: a form for whatever is selected, made from its declaration.
+// The property sheet: a tree of all keys of the selected element, generated from its schema. Start
+// here. value_delegate.hpp has its editors, and brief_form.hpp is the short alternative.
 #pragma once
 
 #include <functional>
@@ -8,7 +9,7 @@
 #include <QTreeWidget>
 #include <QWidget>
 
-#include "gui/charts/draw.hpp"
+#include "gui/charts/chart_view.hpp"
 #include "gui/document/document.hpp"
 
 namespace nines::gui {
@@ -18,70 +19,71 @@ class PropertySheet final : public QWidget {
  public:
   explicit PropertySheet(Document& document, QWidget* parent = nullptr);
 
-  /// Shows the form of a component, link, stream, group, service, crew or "domain:rack-a"; of
-  /// nothing: of the topology.
-  void show_thing(const QString& name) { show_things({name}); }
-  /// Of several of one kind the same form: what is written there is written to all of them.
-  void show_things(const QStringList& names);
-  const QString& thing() const { return thing_; }
-  /// The row of a key, for tests and for those who lead to a place: {"failures", "disk", "mttf"}.
-  QTreeWidgetItem* row(const QStringList& keys) const;
-  /// What a person does who types a value and presses Enter. Empty: as it is by default.
+  /// Shows the form of an element: a component, link, stream, group, service, crew or domain
+  /// ("domain:rack-a"). An empty name shows the form of the whole topology.
+  void show_element(const QString& name) { set_selection({name}); }
+  /// Shows one form for several elements of a section. An edit then applies to all of them.
+  void set_selection(const QStringList& names);
+  const QString& element() const { return element_; }
+  /// Returns the row at a path of keys, such as {"failures", "disk", "mttf"}, or null.
+  QTreeWidgetItem* find_row(const QStringList& keys) const;
+  /// Sets a value as if the user had typed it. Empty text removes the key, restoring its default.
   void set_value(QTreeWidgetItem* row, const QString& text);
-  /// What is in an open field goes into the document: before it is saved, run, closed.
+  /// Writes the value of an open editor to the document. Call before saving, running or closing.
   void commit();
   QTreeWidget* tree() const { return tree_; }
-  ChartView* law_view() const { return law_; }
+  ChartView* distribution_view() const { return distribution_view_; }
 
  Q_SIGNALS:
-  void rename_asked(const QString& name);
+  void rename_requested(const QString& name);
 
  protected:
   void changeEvent(QEvent* event) override;
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
-  struct At {
+  struct RowInfo {
     KeyPath path;
-    const Parameter* parameter = nullptr;  ///< null: an entry of a table or list
-    const Record* adds_to = nullptr;       ///< the row that adds an entry to a table or list
+    const Parameter* parameter = nullptr;  ///< null if the row is an entry of a table or list
+    /// Set only on the "+ add" row of a table or list.
+    const MapSchema* new_entry_schema = nullptr;
   };
   friend class ValueDelegate;
 
   enum class Direction : unsigned char { next, previous };
-  /// Opens the editor of the nearest row that has one; past the last row, leaves the tree.
+  /// Opens the editor of the next or previous editable row. If there is none, leaves the tree.
   void edit_adjacent(Direction direction);
   void rebuild();
   void retranslate();
-  void add_rows(QTreeWidgetItem* parent, const Record& record, const KeyPath& path,
+  void add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                 const Settings* settings);
-  QTreeWidgetItem* add_row(QTreeWidgetItem* parent, const QString& key, const At& at);
-  void explain(QTreeWidgetItem* row);
+  QTreeWidgetItem* add_row(QTreeWidgetItem* parent, const QString& key, const RowInfo& info);
+  void show_help(QTreeWidgetItem* row);
   void add_entry(QTreeWidgetItem* row);
-  void take_out(const KeyPath& path, const QString& name);
-  void write(const KeyPath& path, Type type, const QString& value);
-  /// Changes a path of the first thing, and the same of the others, as one command.
-  bool change(const QString& what, const KeyPath& path,
-              const std::function<bool(DocumentEdit&, const KeyPath&)>& each);
-  /// The same path of all that are shown.
-  std::vector<KeyPath> everywhere(const KeyPath& path) const;
-  bool differs(const KeyPath& path) const;
-  void find_others();
-  QString written(const KeyPath& path) const;
-  QString in_field(const KeyPath& path) const;
-  const At& at(const QTreeWidgetItem* row) const;
+  void remove_key(const KeyPath& path, const QString& name);
+  void write_value(const KeyPath& path, ValueType type, const QString& value);
+  /// Calls `edit_path` with `path` in each selected element, as one undo command.
+  bool apply_to_selection(const QString& description, const KeyPath& path,
+                          const std::function<bool(DocumentEdit&, const KeyPath&)>& edit_path);
+  /// Returns `path`, which is in the first element, and the matching path in each other element.
+  std::vector<KeyPath> paths_in_selection(const KeyPath& path) const;
+  bool has_mixed_values(const KeyPath& path) const;
+  void resolve_selection();
+  QString source_text(const KeyPath& path) const;
+  QString editor_text(const KeyPath& path) const;
+  const RowInfo& row_info(const QTreeWidgetItem* row) const;
 
   Document& document_;
-  QString thing_;
-  QStringList things_;           ///< all of them, `thing_` first
-  std::vector<KeyPath> others_;  ///< where the others are written
-  QLabel* title_;
+  QString element_;
+  QStringList selection_;             ///< all selected names, with `element_` first
+  std::vector<KeyPath> other_paths_;  ///< YAML entries of the other selected elements
+  QLabel* title_label_;
   QTreeWidget* tree_;
-  QTextBrowser* help_;
-  ChartView* law_;
-  std::vector<At> rows_;
-  std::vector<std::shared_ptr<const Record>> records_;  ///< of this sheet
-  bool rebuilding_ = false;
+  QTextBrowser* help_browser_;
+  ChartView* distribution_view_;
+  std::vector<RowInfo> row_infos_;
+  std::vector<std::shared_ptr<const MapSchema>> schemas_;  ///< keeps the `RowInfo` pointers valid
+  bool is_rebuilding_ = false;
 };
 
 }  // namespace nines::gui

@@ -7,16 +7,16 @@
 #include <QScopedValueRollback>
 
 #include "gui/forms/form.hpp"
-#include "gui/style/words.hpp"
-#include "topologies/language/law_text.hpp"
+#include "gui/style/formatting.hpp"
+#include "topologies/language/distribution_parser.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr const char* kChosen = "chosen";
+constexpr const char* kUserPickedProperty = "chosen";
 
-/// A combo box that knows whether a key press changed its value, as opposed to a pick in its popup.
-class WordList final : public QComboBox {
+/// A combo box that can tell a change made by a key press from a pick in its popup.
+class KeywordComboBox final : public QComboBox {
  public:
   using QComboBox::QComboBox;
   bool is_handling_key() const { return is_handling_key_; }
@@ -31,8 +31,8 @@ class WordList final : public QComboBox {
   bool is_handling_key_ = false;
 };
 
-/// A completer's popup passes keys to `event` directly, past the delegate's event filter.
-class TextLine final : public QLineEdit {
+/// Handles Tab itself, because a completer's popup bypasses the delegate's event filter.
+class TabAwareLineEdit final : public QLineEdit {
  public:
   using QLineEdit::QLineEdit;
   std::function<bool(QEvent*)> handle_tab;
@@ -48,61 +48,62 @@ class TextLine final : public QLineEdit {
 QWidget* ValueDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem&,
                                      const QModelIndex& index) const {
   if (index.column() != 1) return nullptr;
-  const auto& at = sheet_.at(sheet_.tree_->itemFromIndex(index));
-  const Parameter* p = at.parameter;
-  if (p == nullptr || (nests(*p) && p->type != Type::choice)) return nullptr;
-  QStringList words;
-  if (p->type == Type::word) {
-    for (const std::string& word : p->words) words << text(word);
-  } else if (p->type == Type::truth) {
-    words << "true"
-          << "false";
-  } else if (p->type == Type::choice) {
-    for (const Parameter& choice : p->record->parameters) words << text(choice.key);
+  const auto& info = sheet_.row_info(sheet_.tree_->itemFromIndex(index));
+  const Parameter* p = info.parameter;
+  if (p == nullptr || (has_children(*p) && p->type != ValueType::choice)) return nullptr;
+  QStringList keywords;
+  if (p->type == ValueType::keyword) {
+    for (const std::string& keyword : p->keywords) keywords << to_qstring(keyword);
+  } else if (p->type == ValueType::boolean) {
+    keywords << "true"
+             << "false";
+  } else if (p->type == ValueType::choice) {
+    for (const Parameter& choice : p->schema->parameters) keywords << to_qstring(choice.key);
   }
-  if (!words.isEmpty()) {
-    auto* box = new WordList(parent);
+  if (!keywords.isEmpty()) {
+    auto* box = new KeywordComboBox(parent);
     box->addItem(QString());
-    box->addItems(words);
-    box->setAccessibleName(text(p->key));
+    box->addItems(keywords);
+    box->setAccessibleName(to_qstring(p->key));
     // Only an explicit choice is written. Opening the list must not write its default.
     QObject::connect(box, &QComboBox::activated, box, [this, box] {
-      box->setProperty(kChosen, true);
-      if (box->is_handling_key()) return;  // the user may be on the way to another word
+      box->setProperty(kUserPickedProperty, true);
+      if (box->is_handling_key()) return;  // the user may still be stepping through the items
       auto* self = const_cast<ValueDelegate*>(this);
       Q_EMIT self->commitData(box);
       Q_EMIT self->closeEditor(box);
     });
     return box;
   }
-  auto* line = new TextLine(parent);
-  line->handle_tab = [this](QEvent* event) { return handle_tab(event); };
-  line->setAccessibleName(text(p->key));
-  line->setPlaceholderText(text(p->default_text));
-  QStringList offers;
-  if (p->type == Type::law) {
-    for (const LawForm& form : law_forms()) {
-      offers << QString::fromUtf8(form.example.data(), static_cast<int>(form.example.size()));
+  auto* line_edit = new TabAwareLineEdit(parent);
+  line_edit->handle_tab = [this](QEvent* event) { return handle_tab(event); };
+  line_edit->setAccessibleName(to_qstring(p->key));
+  line_edit->setPlaceholderText(to_qstring(p->default_text));
+  QStringList completions;
+  if (p->type == ValueType::distribution) {
+    for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+      completions << QString::fromUtf8(syntax.example.data(),
+                                       static_cast<int>(syntax.example.size()));
     }
-  } else if (p->type == Type::names || p->type == Type::bundles) {
-    offers = names_for(*p, sheet_.document_, sheet_.things_);
+  } else if (p->type == ValueType::names || p->type == ValueType::tagged_names) {
+    completions = completion_names(*p, sheet_.document_, sheet_.selection_);
   }
-  if (!offers.isEmpty()) {
-    auto* completer = new QCompleter(offers, line);
+  if (!completions.isEmpty()) {
+    auto* completer = new QCompleter(completions, line_edit);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     completer->setFilterMode(Qt::MatchContains);
-    line->setCompleter(completer);
+    line_edit->setCompleter(completer);
   }
-  return line;
+  return line_edit;
 }
 
 void ValueDelegate::setEditorData(QWidget* editor, const QModelIndex& index) const {
   const QTreeWidgetItem* row = sheet_.tree_->itemFromIndex(index);
-  const QString value = sheet_.in_field(sheet_.at(row).path);
+  const QString value = sheet_.editor_text(sheet_.row_info(row).path);
   if (auto* box = qobject_cast<QComboBox*>(editor)) {
     box->setCurrentText(box->findText(value) < 0 ? row->text(1) : value);
-  } else if (auto* line = qobject_cast<QLineEdit*>(editor)) {
-    line->setText(value);
+  } else if (auto* line_edit = qobject_cast<QLineEdit*>(editor)) {
+    line_edit->setText(value);
   }
 }
 
@@ -110,18 +111,18 @@ void ValueDelegate::setModelData(QWidget* editor, QAbstractItemModel*,
                                  const QModelIndex& index) const {
   QTreeWidgetItem* row = sheet_.tree_->itemFromIndex(index);
   const auto* box = qobject_cast<QComboBox*>(editor);
-  const auto* line = qobject_cast<QLineEdit*>(editor);
-  if (box != nullptr && !box->property(kChosen).toBool()) return;
-  // An untouched empty field may mean that the selected parts have different values.
-  if (line != nullptr && line->text().isEmpty() && !line->isModified()) return;
-  const QString value = box != nullptr ? box->currentText() : line->text().trimmed();
-  const PropertySheet::At& at = sheet_.at(row);
-  if (at.parameter == nullptr) return;
+  const auto* line_edit = qobject_cast<QLineEdit*>(editor);
+  if (box != nullptr && !box->property(kUserPickedProperty).toBool()) return;
+  // Skip an untouched empty field: it may mean that the selected elements have different values.
+  if (line_edit != nullptr && line_edit->text().isEmpty() && !line_edit->isModified()) return;
+  const QString value = box != nullptr ? box->currentText() : line_edit->text().trimmed();
+  const PropertySheet::RowInfo& info = sheet_.row_info(row);
+  if (info.parameter == nullptr) return;
   // Queued, and addressed by key path, because the write rebuilds all rows of the tree.
   QMetaObject::invokeMethod(
       &sheet_,
-      [&sheet = sheet_, path = at.path, type = at.parameter->type, value] {
-        sheet.write(path, type, value);
+      [&sheet = sheet_, path = info.path, type = info.parameter->type, value] {
+        sheet.write_value(path, type, value);
       },
       Qt::QueuedConnection);
 }
@@ -130,7 +131,7 @@ bool ValueDelegate::eventFilter(QObject* editor, QEvent* event) {
   return handle_tab(event) || QStyledItemDelegate::eventFilter(editor, event);
 }
 
-/// Qt would open the next editor first, and the change would then close it by rebuilding the rows.
+/// Replaces Qt's Tab handling, which opens the next editor before the commit rebuilds the rows.
 bool ValueDelegate::handle_tab(QEvent* event) const {
   const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
   if (key != Qt::Key_Tab && key != Qt::Key_Backtab) return false;

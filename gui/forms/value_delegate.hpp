@@ -1,4 +1,4 @@
-// The editors of the property sheet: a list for a key with fixed words, else a line of text.
+// Creates the property sheet's editors: a combo box for keyword values, otherwise a line edit.
 #pragma once
 
 #include <QStyledItemDelegate>
@@ -21,7 +21,7 @@ class ValueDelegate final : public QStyledItemDelegate {
   bool eventFilter(QObject* editor, QEvent* event) override;
 
  private:
-  /// Returns whether the event was Tab or Shift+Tab.
+  /// Commits and moves to the adjacent row on Tab or Shift+Tab. Returns false for other events.
   bool handle_tab(QEvent* event) const;
 
   PropertySheet& sheet_;

@@ -3,32 +3,31 @@
 #include <QHBoxLayout>
 #include <QRegularExpression>
 
-#include "gui/results/answer.hpp"
+#include "gui/results/result_snapshot.hpp"
 #include "gui/style/flow_layout.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/words.hpp"
-#include "studies/report/lesson/words.hpp"
+#include "studies/report/lesson/step_text.hpp"
 
 namespace nines::gui {
 namespace {
 
-void compose_goals(Poster& poster, const std::vector<cli::LessonWords::Line>& lines) {
-  constexpr double kSign = 16.0;
-  static const QRegularExpression kInFigure(
+void compose_goals(PaintedPage& page, const std::vector<report::LessonStepText::GoalLine>& lines) {
+  constexpr double kGlyphSize = 16.0;
+  static const QRegularExpression kSpaceInQuantity(
       "(?<=[0-9]) (?=%|[a-z]{1,3}\\b|[A-Z]{3})|(?<=[0-9] [dh]) (?=[0-9])");
   double y = 0.0;
-  for (const auto& [words, met] : lines) {
-    poster.sign(!met   ? Sign::none
-                : *met ? Sign::met
-                       : Sign::down,
-                {1, y + 2, kSign, kSign},
-                !met   ? &Theme::edge
-                : *met ? &Theme::good
-                       : &Theme::bad);
-    y = poster
-            .write(text(words).replace(kInFigure, QChar(0x00A0)),
-                   {TypeSize::text, &Theme::text, Weight::bold}, {kSign + kSpace, y},
-                   poster.width() - kSign - kSpace)
+  for (const auto& [text, is_met] : lines) {
+    page.add_glyph(!is_met   ? Glyph::none
+                   : *is_met ? Glyph::check
+                             : Glyph::cross,
+                   {1, y + 2, kGlyphSize, kGlyphSize},
+                   !is_met   ? &Theme::border
+                   : *is_met ? &Theme::good
+                             : &Theme::bad);
+    y = page.add_text(to_qstring(text).replace(kSpaceInQuantity, QChar(0x00A0)),
+                      {FontSize::body, &Theme::text, FontWeight::bold}, {kGlyphSize + kSpacing, y},
+                      page.width() - kGlyphSize - kSpacing)
             .bottom() +
         2;
   }
@@ -37,79 +36,83 @@ void compose_goals(Poster& poster, const std::vector<cli::LessonWords::Line>& li
 }  // namespace
 
 ExerciseBox::ExerciseBox() {
-  goals_ = new PosterView("goals");
-  goals_->set_as_high_as_poster();
-  goals_->set_without_margins();
-  figure_ = new QLineEdit;
-  figure_->setObjectName("figure");
-  tools_ = new QWidget;
-  tools_->setLayout(new FlowLayout(kSpace));
+  goals_view_ = new PaintedPageView("goals");
+  goals_view_->fit_height_to_page();
+  goals_view_->remove_margins();
+  answer_edit_ = new QLineEdit;
+  answer_edit_->setObjectName("figure");
+  edit_buttons_ = new QWidget;
+  edit_buttons_->setLayout(new FlowLayout(kSpacing));
   for (const char* action : {"twin", "delete", "undo"}) {
-    QPushButton* const tool = make_button(ButtonRole::usual, QStringLiteral("exercise-") + action);
-    tool->setFocusPolicy(Qt::TabFocus);
-    tools_->layout()->addWidget(tool);
-    connect(tool, &QPushButton::clicked, this, [this, action] { Q_EMIT tool_asked(action); });
+    QPushButton* const button =
+        make_button(ButtonRole::normal, QStringLiteral("exercise-") + action);
+    button->setFocusPolicy(Qt::TabFocus);
+    edit_buttons_->layout()->addWidget(button);
+    connect(button, &QPushButton::clicked, this,
+            [this, action] { Q_EMIT action_requested(action); });
   }
-  hint_ = make_button(ButtonRole::usual, "hint");
-  solution_ = make_button(ButtonRole::usual, "solution");
-  check_ = make_button(ButtonRole::main, "check");
+  hint_button_ = make_button(ButtonRole::normal, "hint");
+  solution_button_ = make_button(ButtonRole::normal, "solution");
+  check_button_ = make_button(ButtonRole::primary, "check");
   auto* row = new QHBoxLayout;
-  row->setSpacing(kSpace);
-  row->addWidget(hint_);
-  row->addWidget(check_, 1);
-  row->addWidget(solution_);
+  row->setSpacing(kSpacing);
+  row->addWidget(hint_button_);
+  row->addWidget(check_button_, 1);
+  row->addWidget(solution_button_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
-  layout->setSpacing(kSpace);
-  for (QWidget* widget : std::initializer_list<QWidget*>{goals_, figure_, tools_})
+  layout->setSpacing(kSpacing);
+  for (QWidget* widget : std::initializer_list<QWidget*>{goals_view_, answer_edit_, edit_buttons_})
     layout->addWidget(widget);
   layout->addLayout(row);
-  connect(check_, &QPushButton::clicked, this, &ExerciseBox::check_asked);
-  connect(figure_, &QLineEdit::returnPressed, check_, &QPushButton::click);
-  connect(hint_, &QPushButton::clicked, this, &ExerciseBox::hint_asked);
-  connect(solution_, &QPushButton::clicked, this, &ExerciseBox::solution_asked);
-  for (QPushButton* const button : {hint_, check_}) {
+  connect(check_button_, &QPushButton::clicked, this, &ExerciseBox::check_requested);
+  connect(answer_edit_, &QLineEdit::returnPressed, check_button_, &QPushButton::click);
+  connect(hint_button_, &QPushButton::clicked, this, &ExerciseBox::hint_requested);
+  connect(solution_button_, &QPushButton::clicked, this, &ExerciseBox::solution_requested);
+  for (QPushButton* const button : {hint_button_, check_button_}) {
     connect(button, &QPushButton::clicked, this, &ExerciseBox::focus_answer);
   }
 }
 
 void ExerciseBox::focus_answer() {
-  if (figure_->isVisibleTo(window())) figure_->setFocus();
+  if (answer_edit_->isVisibleTo(window())) answer_edit_->setFocus();
 }
 
 void ExerciseBox::show_exercise(const LessonStep& step, const Attempt& attempt,
-                                const Marking* marking) {
-  std::vector<cli::LessonWords::Line> lines =
-      cli::LessonWords(step, language_of_window()).goals(marking);
-  if (marking == nullptr && step.deed == Deed::find && step.judged_by != kFindCause)
-    lines.back().text += utf8(tr(" (Ctrl and a click select more)"));
-  goals_->setAccessibleName(tr("Goals"));
-  goals_->show_poster([lines](Poster& poster) { compose_goals(poster, lines); });
-  figure_->setVisible(step.deed == Deed::calculate);
-  figure_->setAccessibleName(tr("Your figure"));
-  figure_->setPlaceholderText(step.judged_by == "availability" ? tr("such as 99.5 %")
-                                                               : tr("such as 2.5 h"));
-  tools_->setVisible(step.deed == Deed::design);
-  const QStringList words{tr("Double"), tr("Remove"), tr("Undo")};
-  const QList<QPushButton*> tools = tools_->findChildren<QPushButton*>();
-  for (int i = 0; i < tools.size(); ++i) tools[i]->setText(words[i]);
-  const bool has_hint = attempt.hints < step.hints.size();
-  hint_->setText(
-      tr("Hint %1 of %2").arg(attempt.hints + (has_hint ? 1 : 0)).arg(step.hints.size()));
-  hint_->setVisible(!step.hints.empty());
-  hint_->setEnabled(has_hint);
-  // The solution is shown to nobody who has not tried.
-  solution_->setText(tr("Solution"));
-  solution_->setToolTip(tr("The exercise gives no point after that."));
-  solution_->setVisible(!has_hint && attempt.checks > 0 &&
-                        (step.deed != Deed::design || step.other));
-  check_->setText(tr("Check"));
-  set_role(*check_, marking != nullptr && marking->is_right ? ButtonRole::usual : ButtonRole::main);
+                                const Grade* grade) {
+  std::vector<report::LessonStepText::GoalLine> lines =
+      report::LessonStepText(step, ui_language()).goal_lines(grade);
+  if (grade == nullptr && step.action == StepAction::find_exercise &&
+      step.deciding_metric != kFindLargestCause)
+    lines.back().text += to_utf8(tr(" (Ctrl and a click select more)"));
+  goals_view_->setAccessibleName(tr("Goals"));
+  goals_view_->set_composer([lines](PaintedPage& page) { compose_goals(page, lines); });
+  answer_edit_->setVisible(step.action == StepAction::calculation_exercise);
+  answer_edit_->setAccessibleName(tr("Your figure"));
+  answer_edit_->setPlaceholderText(step.deciding_metric == "availability" ? tr("such as 99.5 %")
+                                                                          : tr("such as 2.5 h"));
+  edit_buttons_->setVisible(step.action == StepAction::design_exercise);
+  const QStringList labels{tr("Double"), tr("Remove"), tr("Undo")};
+  const QList<QPushButton*> buttons = edit_buttons_->findChildren<QPushButton*>();
+  for (int i = 0; i < buttons.size(); ++i) buttons[i]->setText(labels[i]);
+  const bool has_hint = attempt.hints_shown < step.hints.size();
+  hint_button_->setText(
+      tr("Hint %1 of %2").arg(attempt.hints_shown + (has_hint ? 1 : 0)).arg(step.hints.size()));
+  hint_button_->setVisible(!step.hints.empty());
+  hint_button_->setEnabled(has_hint);
+  // Offer the solution only after all hints and at least one check.
+  solution_button_->setText(tr("Solution"));
+  solution_button_->setToolTip(tr("The exercise gives no point after that."));
+  solution_button_->setVisible(!has_hint && attempt.check_count > 0 &&
+                               (step.action != StepAction::design_exercise || step.second_design));
+  check_button_->setText(tr("Check"));
+  set_button_role(*check_button_,
+                  grade != nullptr && grade->is_correct ? ButtonRole::normal : ButtonRole::primary);
 }
 
 void ExerciseBox::set_checking(bool checking) {
-  check_->setEnabled(!checking);
-  check_->setText(checking ? tr("Checking…") : tr("Check"));
+  check_button_->setEnabled(!checking);
+  check_button_->setText(checking ? tr("Checking…") : tr("Check"));
 }
 
 }  // namespace nines::gui

@@ -1,11 +1,11 @@
-// The goals of an exercise, each with its mark, and the controls with which it is solved.
+// A widget that lists the goals of an exercise, marked as met or not, and the controls to solve it.
 #pragma once
 
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "gui/style/poster.hpp"
-#include "studies/lesson/marking.hpp"
+#include "gui/style/painted_page.hpp"
+#include "studies/lesson/grading.hpp"
 
 namespace nines::gui {
 
@@ -13,28 +13,30 @@ class ExerciseBox final : public QWidget {
   Q_OBJECT
  public:
   ExerciseBox();
-  /// `marking`: of what the canvas or the field has now; null: that is not checked.
-  void show_exercise(const LessonStep& step, const Attempt& attempt, const Marking* marking);
+  /// `grade` is the result for the current design or answer, or null if that has not been checked.
+  void show_exercise(const LessonStep& step, const Attempt& attempt, const Grade* grade);
   /// Gives the keyboard focus to the answer field, if the exercise has one.
   void focus_answer();
   void set_checking(bool checking);
-  std::string typed() const { return figure_->text().trimmed().toStdString(); }
-  void set_typed(const std::string& typed) { figure_->setText(QString::fromStdString(typed)); }
+  std::string typed_answer() const { return answer_edit_->text().trimmed().toStdString(); }
+  void set_typed_answer(const std::string& answer) {
+    answer_edit_->setText(QString::fromStdString(answer));
+  }
 
  Q_SIGNALS:
-  void check_asked();
-  void hint_asked();
-  void solution_asked();
-  /// The name of an action of the window: "twin", "delete", "undo".
-  void tool_asked(const QString& action);
+  void check_requested();
+  void hint_requested();
+  void solution_requested();
+  /// Asks the main window to trigger one of its actions: "twin", "delete" or "undo".
+  void action_requested(const QString& action_name);
 
  private:
-  PosterView* goals_;
-  QLineEdit* figure_;
-  QWidget* tools_;
-  QPushButton* hint_;
-  QPushButton* solution_;
-  QPushButton* check_;
+  PaintedPageView* goals_view_;
+  QLineEdit* answer_edit_;
+  QWidget* edit_buttons_;
+  QPushButton* hint_button_;
+  QPushButton* solution_button_;
+  QPushButton* check_button_;
 };
 
 }  // namespace nines::gui

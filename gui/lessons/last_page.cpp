@@ -7,110 +7,117 @@
 #include <QPrinter>
 #include <QRegularExpression>
 
-#include "gui/results/answer.hpp"
+#include "gui/results/result_snapshot.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/words.hpp"
 #include "studies/report/output.hpp"
 
 namespace nines::gui {
 
 LastPage::LastPage() {
-  text_ = new LessonText("last-page");
-  auto* label = new Caption(TypeSize::text, Weight::bold);
-  name_ = new QLineEdit;
-  name_->setObjectName("pupil");
-  label->setBuddy(name_);
-  setFocusProxy(name_);
-  said_ = new Caption(TypeSize::note, Weight::usual, &Theme::faint);
-  said_->setWordWrap(true);
-  QPushButton* const hand_in = make_button(ButtonRole::main, "hand-in");
-  QPushButton* const save = make_button(ButtonRole::usual, "save-last-page");
-  QPushButton* const print = make_button(ButtonRole::usual, "print-last-page");
-  QPushButton* const back = make_button(ButtonRole::usual, "back-to-lesson");
-  QPushButton* const end = make_button(ButtonRole::link, "close-lesson");
-  auto* side = new QVBoxLayout;
-  side->setSpacing(kSpace);
-  for (QWidget* widget : std::initializer_list<QWidget*>{label, name_, hand_in, save, print, said_})
-    side->addWidget(widget);
-  side->addStretch();
-  side->addWidget(back);
-  side->addWidget(end);
+  sheet_view_ = new LessonTextView("last-page");
+  auto* label = new ThemedLabel(FontSize::body, FontWeight::bold);
+  name_edit_ = new QLineEdit;
+  name_edit_->setObjectName("pupil");
+  label->setBuddy(name_edit_);
+  setFocusProxy(name_edit_);
+  status_label_ = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+  status_label_->setWordWrap(true);
+  QPushButton* const hand_in_button = make_button(ButtonRole::primary, "hand-in");
+  QPushButton* const save_button = make_button(ButtonRole::normal, "save-last-page");
+  QPushButton* const print_button = make_button(ButtonRole::normal, "print-last-page");
+  QPushButton* const back_button = make_button(ButtonRole::normal, "back-to-lesson");
+  QPushButton* const end_button = make_button(ButtonRole::link, "close-lesson");
+  auto* sidebar = new QVBoxLayout;
+  sidebar->setSpacing(kSpacing);
+  for (QWidget* widget : std::initializer_list<QWidget*>{label, name_edit_, hand_in_button,
+                                                         save_button, print_button, status_label_})
+    sidebar->addWidget(widget);
+  sidebar->addStretch();
+  sidebar->addWidget(back_button);
+  sidebar->addWidget(end_button);
   auto* layout = new QHBoxLayout(this);
-  layout->setContentsMargins(4 * kSpace, 2 * kSpace, 4 * kSpace, 2 * kSpace);
-  layout->setSpacing(4 * kSpace);
-  layout->addWidget(text_, 3);
-  layout->addLayout(side, 1);
-  texts_.set([=, this] {
+  layout->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 2 * kSpacing);
+  layout->setSpacing(4 * kSpacing);
+  layout->addWidget(sheet_view_, 3);
+  layout->addLayout(sidebar, 1);
+  retranslator_.add([=, this] {
     label->setText(tr("Your name"));
-    text_->setAccessibleName(tr("Last page"));
-    hand_in->setText(tr("Hand in…"));
-    save->setText(tr("Save…"));
-    print->setText(tr("Print…"));
-    back->setText(tr("Back"));
-    end->setText(tr("End lesson"));
-    said_->setText(tr("Hand in writes a file with your answers and designs, for the teacher."));
-    renew();
+    sheet_view_->setAccessibleName(tr("Last page"));
+    hand_in_button->setText(tr("Hand in…"));
+    save_button->setText(tr("Save…"));
+    print_button->setText(tr("Print…"));
+    back_button->setText(tr("Back"));
+    end_button->setText(tr("End lesson"));
+    status_label_->setText(
+        tr("Hand in writes a file with your answers and designs, for the teacher."));
+    update_sheet();
   });
-  connect(name_, &QLineEdit::textChanged, this, [this](const QString& name) {
-    if (progress_ != nullptr) progress_->homework.name = utf8(name.trimmed());
+  connect(name_edit_, &QLineEdit::textChanged, this, [this](const QString& name) {
+    if (progress_ != nullptr) progress_->homework.student_name = to_utf8(name.trimmed());
   });
-  connect(name_, &QLineEdit::editingFinished, this, &LastPage::renew);
-  connect(hand_in, &QPushButton::clicked, this, [this] {
-    if (name_->text().trimmed().isEmpty()) {
-      said_->setText(tr("Write your name first."));
-      return name_->setFocus();
+  connect(name_edit_, &QLineEdit::editingFinished, this, &LastPage::update_sheet);
+  connect(hand_in_button, &QPushButton::clicked, this, [this] {
+    if (name_edit_->text().trimmed().isEmpty()) {
+      status_label_->setText(tr("Write your name first."));
+      return name_edit_->setFocus();
     }
-    ask_for_file(tr("Hand in"), ".homework.yaml", tr("Homework (*.yaml)"), &LastPage::hand_in);
+    save_with_dialog(tr("Hand in"), ".homework.yaml", tr("Homework (*.yaml)"),
+                     &LastPage::save_homework);
   });
-  connect(save, &QPushButton::clicked, this, [this] {
-    ask_for_file(tr("Save the last page"), ".pdf", tr("PDF (*.pdf);;Web page (*.html)"),
-                 &LastPage::save);
+  connect(save_button, &QPushButton::clicked, this, [this] {
+    save_with_dialog(tr("Save the last page"), ".pdf", tr("PDF (*.pdf);;Web page (*.html)"),
+                     &LastPage::save);
   });
-  connect(print, &QPushButton::clicked, this, &LastPage::print);
-  connect(back, &QPushButton::clicked, this, &LastPage::back_asked);
-  connect(end, &QPushButton::clicked, this, &LastPage::end_asked);
+  connect(print_button, &QPushButton::clicked, this, &LastPage::print);
+  connect(back_button, &QPushButton::clicked, this, &LastPage::back_requested);
+  connect(end_button, &QPushButton::clicked, this, &LastPage::end_requested);
 }
 
 void LastPage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) renew();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
+  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) update_sheet();
   QWidget::changeEvent(event);
 }
 
 void LastPage::show_progress(LessonProgress* progress) {
   progress_ = progress;
-  if (progress != nullptr) progress->homework.name = utf8(name_->text().trimmed());
-  texts_.again();
+  if (progress != nullptr) progress->homework.student_name = to_utf8(name_edit_->text().trimmed());
+  retranslator_.retranslate();
 }
 
-cli::LessonSheet LastPage::sheet() const {
-  return cli::last_page_of(progress_->lesson, progress_->homework, progress_->markings,
-                           language_of_window());
+report::LessonSheet LastPage::make_sheet() const {
+  return report::make_score_sheet(progress_->lesson, progress_->homework, progress_->grades,
+                                  ui_language());
 }
 
-void LastPage::renew() {
-  if (progress_ != nullptr) text_->show_sheet(progress_->lesson, sheet());
+void LastPage::update_sheet() {
+  if (progress_ != nullptr) sheet_view_->show_sheet(progress_->lesson, make_sheet());
 }
 
-void LastPage::save(const QString& path) const { save_sheet(progress_->lesson, sheet(), path); }
-
-void LastPage::hand_in(const QString& path) const {
-  cli::write_output(utf8(path), homework_text(progress_->lesson, progress_->homework));
+void LastPage::save(const QString& path) const {
+  save_sheet(progress_->lesson, make_sheet(), path);
 }
 
-void LastPage::ask_for_file(const QString& title, const QString& ending, const QString& filter,
-                            void (LastPage::*write)(const QString&) const) {
-  static const QRegularExpression kNoLetter("[^\\p{L}\\p{N}]+");
-  const QString stem = QFileInfo(text(progress_->lesson.path)).baseName() + " " + name_->text();
+void LastPage::save_homework(const QString& path) const {
+  report::write_output(to_utf8(path), format_homework(progress_->lesson, progress_->homework));
+}
+
+void LastPage::save_with_dialog(const QString& title, const QString& extension,
+                                const QString& filter,
+                                void (LastPage::*write)(const QString&) const) {
+  static const QRegularExpression kNonAlphanumeric("[^\\p{L}\\p{N}]+");
+  const QString stem =
+      QFileInfo(to_qstring(progress_->lesson.path)).baseName() + " " + name_edit_->text();
   const QString path = QFileDialog::getSaveFileName(
-      this, title, stem.trimmed().replace(kNoLetter, "-") + ending, filter);
+      this, title, stem.trimmed().replace(kNonAlphanumeric, "-") + extension, filter);
   if (path.isEmpty()) return;
   try {
     (this->*write)(path);
-    progress_->is_kept = true;
-    said_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
+    progress_->is_saved = true;
+    status_label_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
-    said_->setText(told(error.what()));
+    status_label_->setText(translate_message(error.what()));
   }
 }
 
@@ -118,8 +125,8 @@ void LastPage::print() {
   QPrinter printer(QPrinter::HighResolution);
   QPrintDialog dialog(&printer, this);
   if (dialog.exec() != QDialog::Accepted) return;
-  print_sheet(progress_->lesson, sheet(), printer);
-  progress_->is_kept = true;
+  print_sheet(progress_->lesson, make_sheet(), printer);
+  progress_->is_saved = true;
 }
 
 }  // namespace nines::gui

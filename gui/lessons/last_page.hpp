@@ -1,12 +1,12 @@
-// The last page of a lesson: what was asked, answered and seen, to save, hand in or print.
+// The last page of a lesson: a record of questions, answers and results to save, hand in or print.
 #pragma once
 
 #include <QLabel>
 #include <QLineEdit>
 
-#include "gui/lessons/lesson_text.hpp"
+#include "gui/lessons/lesson_text_view.hpp"
 #include "gui/lessons/progress.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
 
@@ -14,31 +14,31 @@ class LastPage final : public QWidget {
   Q_OBJECT
  public:
   LastPage();
-  /// It writes the name of the pupil into `progress`. Null: the lesson has ended.
+  /// Shows `progress` and stores the student's name in it. Pass null when the lesson has ended.
   void show_progress(LessonProgress* progress);
-  /// Each throws std::runtime_error.
+  /// `save` and `save_homework` throw std::runtime_error if the file cannot be written.
   void save(const QString& path) const;
-  void hand_in(const QString& path) const;
+  void save_homework(const QString& path) const;
 
  Q_SIGNALS:
-  void back_asked();
-  void end_asked();
+  void back_requested();
+  void end_requested();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  cli::LessonSheet sheet() const;
-  void renew();
-  void ask_for_file(const QString& title, const QString& ending, const QString& filter,
-                    void (LastPage::*write)(const QString&) const);
+  report::LessonSheet make_sheet() const;
+  void update_sheet();
+  void save_with_dialog(const QString& title, const QString& extension, const QString& filter,
+                        void (LastPage::*write)(const QString&) const);
   void print();
 
   LessonProgress* progress_ = nullptr;
-  Texts texts_;
-  LessonText* text_;
-  QLineEdit* name_;
-  QLabel* said_;
+  Retranslator retranslator_;
+  LessonTextView* sheet_view_;
+  QLineEdit* name_edit_;
+  QLabel* status_label_;
 };
 
 }  // namespace nines::gui

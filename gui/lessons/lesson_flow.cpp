@@ -3,126 +3,142 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 
-LessonFlow::LessonFlow(Stage stage, QObject* parent) : QObject(parent), stage_(std::move(stage)) {
-  ExerciseBox* const exercise = &stage_.lesson.exercise();
-  connect(&stage_.lesson, &LessonPanel::step_begins, this, &LessonFlow::begin_step);
-  connect(&stage_.lesson, &LessonPanel::deed_asked, this, &LessonFlow::begin_deed);
-  connect(exercise, &ExerciseBox::solution_asked, this, &LessonFlow::solve);
-  connect(&stage_.lesson, &LessonPanel::ended, this, [this] {
-    waiting_ = Deed::none;
-    checking_.cancel();
+LessonFlow::LessonFlow(Widgets widgets, QObject* parent)
+    : QObject(parent), widgets_(std::move(widgets)) {
+  ExerciseBox* const exercise = &widgets_.lesson.exercise_box();
+  connect(&widgets_.lesson, &LessonPanel::step_started, this, &LessonFlow::begin_step);
+  connect(&widgets_.lesson, &LessonPanel::action_requested, this, &LessonFlow::begin_action);
+  connect(exercise, &ExerciseBox::solution_requested, this, &LessonFlow::reveal_solution);
+  connect(&widgets_.lesson, &LessonPanel::ended, this, [this] {
+    pending_action_ = StepAction::none;
+    grading_task_.cancel();
   });
-  connect(exercise, &ExerciseBox::check_asked, this, &LessonFlow::check);
-  connect(&checking_, &Task::running_changed, exercise, &ExerciseBox::set_checking);
-  connect(&checking_, &Task::failed, this, &LessonFlow::say);
-  connect(&stage_.document, &Document::changed, &stage_.lesson, [this] { design_changed(); });
-  // Another file on the canvas does not replace the draft, until it is changed.
-  connect(&stage_.document, &Document::opening, &stage_.lesson, [this] { is_other_ = true; });
-  connect(&stage_.document, &Document::opened, &stage_.lesson, [this] { is_other_ = false; });
-  connect(&stage_.playback, &PlaybackPanel::watched, this, [this] {
-    if (waiting_ == Deed::fail) done(seen_after_failures(stage_.lesson.step(), 0));
+  connect(exercise, &ExerciseBox::check_requested, this, &LessonFlow::check_exercise);
+  connect(&grading_task_, &BackgroundTask::running_changed, exercise, &ExerciseBox::set_checking);
+  connect(&grading_task_, &BackgroundTask::failed, this, &LessonFlow::status_message);
+  connect(&widgets_.document, &Document::changed, &widgets_.lesson,
+          [this] { on_design_changed(); });
+  // Opening another file does not overwrite the student's draft; only editing that file does.
+  connect(&widgets_.document, &Document::about_to_open, &widgets_.lesson,
+          [this] { is_opening_document_ = true; });
+  connect(&widgets_.document, &Document::opened, &widgets_.lesson,
+          [this] { is_opening_document_ = false; });
+  connect(&widgets_.playback, &PlaybackPanel::scenario_finished, this, [this] {
+    if (pending_action_ == StepAction::inject_failures)
+      finish_action(play_step_failures(widgets_.lesson.step(), 0));
   });
-  connect(&stage_.results, &ResultsPage::finished, this, [this] {
-    if (waiting_ == Deed::run) done(seen_in(stage_.results.result()->estimates));
+  connect(&widgets_.results, &ResultsPage::finished, this, [this] {
+    if (pending_action_ == StepAction::simulate)
+      finish_action(to_step_result(widgets_.results.raw_result()->estimates));
   });
-  connect(&stage_.compare, &ComparePage::finished, this, [this] {
-    if (waiting_ == Deed::compare) done(seen_in(*stage_.compare.comparison()));
+  connect(&widgets_.compare, &ComparePage::finished, this, [this] {
+    if (pending_action_ == StepAction::compare)
+      finish_action(to_step_result(*widgets_.compare.comparison()));
   });
-  connect(&stage_.structure, &StructurePanel::finished, this, [this] {
-    if (waiting_ == Deed::points)
-      done(seen_in(stage_.document.shown(), first_of(stage_.structure.structures(), 1)));
+  connect(&widgets_.structure, &StructurePanel::finished, this, [this] {
+    if (pending_action_ == StepAction::show_spofs)
+      finish_action(to_step_result(widgets_.document.displayed_topology(),
+                                   first_n(widgets_.structure.analyses(), 1)));
   });
 }
 
-void LessonFlow::done(const Seen& seen) {
-  if (std::exchange(waiting_, Deed::none) == stage_.lesson.step().deed)
-    stage_.lesson.deed_done(seen);
+void LessonFlow::finish_action(const StepResult& result) {
+  if (std::exchange(pending_action_, StepAction::none) == widgets_.lesson.step().action)
+    widgets_.lesson.show_action_result(result);
 }
 
-void LessonFlow::open(const std::string& design) {
-  is_opening_ = true;
-  stage_.open(text(design), text(stage_.lesson.step().design->name));
-  is_opening_ = false;
-  stage_.scene.name_links();
+void LessonFlow::open_design(const std::string& design) {
+  is_opening_lesson_design_ = true;
+  widgets_.open_design(to_qstring(design), to_qstring(widgets_.lesson.step().design->file_name));
+  is_opening_lesson_design_ = false;
+  widgets_.scene.label_links();
 }
 
 void LessonFlow::begin_step() {
-  waiting_ = Deed::none;
-  checking_.cancel();
-  stage_.results.job().stop();
-  LessonProgress& progress = stage_.lesson.progress();
-  const std::string& draft = progress.drafts[progress.step];
-  if (progress.now().design) open(draft.empty() ? progress.now().design->text : draft);
+  pending_action_ = StepAction::none;
+  grading_task_.cancel();
+  widgets_.results.job().stop();
+  LessonProgress& progress = widgets_.lesson.progress();
+  const std::string& draft = progress.drafts[progress.step_index];
+  if (progress.current_step().design)
+    open_design(draft.empty() ? progress.current_step().design->yaml : draft);
 }
 
-void LessonFlow::design_changed() {
-  if (is_opening_ || !stage_.lesson.active() || stage_.lesson.step().deed != Deed::design) return;
-  LessonProgress& progress = stage_.lesson.progress();
-  if (!is_other_) progress.drafts[progress.step] = stage_.document.text();
-  checking_.cancel();
-  stage_.scene.name_links();
-  stage_.lesson.forget_check();
+void LessonFlow::on_design_changed() {
+  if (is_opening_lesson_design_ || !widgets_.lesson.is_active() ||
+      widgets_.lesson.step().action != StepAction::design_exercise)
+    return;
+  LessonProgress& progress = widgets_.lesson.progress();
+  if (!is_opening_document_) progress.drafts[progress.step_index] = widgets_.document.text();
+  grading_task_.cancel();
+  widgets_.scene.label_links();
+  widgets_.lesson.clear_grade();
 }
 
-void LessonFlow::check() {
-  const LessonStep& step = stage_.lesson.step();
+void LessonFlow::check_exercise() {
+  const LessonStep& step = widgets_.lesson.step();
   Attempt attempt;
-  if (step.deed == Deed::design) attempt.design = stage_.document.text();
-  if (step.deed == Deed::calculate) attempt.typed = stage_.lesson.exercise().typed();
+  if (step.action == StepAction::design_exercise) attempt.design_yaml = widgets_.document.text();
+  if (step.action == StepAction::calculation_exercise)
+    attempt.typed_text = widgets_.lesson.exercise_box().typed_answer();
   for (const QString& name :
-       step.deed == Deed::find ? stage_.scene.selected_names() : QStringList())
-    attempt.found.push_back(utf8(name));
-  checking_.start([this, step, attempt,
-                   before = stage_.lesson.progress().marking()](const std::atomic<bool>& stopped) {
-    return Task::Done(
-        [this, attempt, marking = marked(step, attempt, stopped, before ? &*before : nullptr)] {
-          stage_.lesson.checked(attempt, marking);
+       step.action == StepAction::find_exercise ? widgets_.scene.selected_names() : QStringList())
+    attempt.selected_names.push_back(to_utf8(name));
+  grading_task_.start([this, step, attempt, previous_grade = widgets_.lesson.progress().grade()](
+                          const std::atomic<bool>& cancelled) {
+    return BackgroundTask::Completion(
+        [this, attempt,
+         grade =
+             grade_attempt(step, attempt, cancelled, previous_grade ? &*previous_grade : nullptr)] {
+          widgets_.lesson.record_attempt(attempt, grade);
         });
   });
 }
 
-void LessonFlow::solve() {
-  checking_.start([this, step = stage_.lesson.step()](const std::atomic<bool>& stopped) {
-    return Task::Done([this, step, solution = marked_solution(step, stopped)] {
-      if (step.deed == Deed::design) open(step.other->text);
-      QStringList fault;
-      for (const std::string& name : solution.seen.names) fault << text(name);
-      if (step.deed == Deed::find) stage_.scene.select(fault);
-      stage_.lesson.show_solution(solution);
+void LessonFlow::reveal_solution() {
+  grading_task_.start([this, step = widgets_.lesson.step()](const std::atomic<bool>& cancelled) {
+    return BackgroundTask::Completion([this, step, solution = grade_solution(step, cancelled)] {
+      if (step.action == StepAction::design_exercise) open_design(step.second_design->yaml);
+      QStringList culprits;
+      for (const std::string& name : solution.result.culprit_names) culprits << to_qstring(name);
+      if (step.action == StepAction::find_exercise) widgets_.scene.select(culprits);
+      widgets_.lesson.show_solution(solution);
     });
   });
 }
 
-void LessonFlow::begin_deed() {
-  const LessonStep& step = stage_.lesson.step();
-  waiting_ = Deed::none;
-  // The class may have changed the drawing.
-  if (stage_.document.text() != step.design->text) open(step.design->text);
-  Q_EMIT shows(step.deed);
-  switch (step.deed) {
-    case Deed::run:
-      stage_.results.start(kLessonRuns, "1y", 1);
-      if (stage_.results.job().state() != RunJob::State::idle) waiting_ = step.deed;
+void LessonFlow::begin_action() {
+  const LessonStep& step = widgets_.lesson.step();
+  pending_action_ = StepAction::none;
+  // Restore the step's design if the user has edited it.
+  if (widgets_.document.text() != step.design->yaml) open_design(step.design->yaml);
+  Q_EMIT action_page_requested(step.action);
+  switch (step.action) {
+    case StepAction::simulate:
+      widgets_.results.start(kLessonRuns, "1y", 1);
+      if (widgets_.results.job().state() != SimulationJob::State::idle)
+        pending_action_ = step.action;
       return;
-    case Deed::points:
-      waiting_ = step.deed;
-      stage_.structure.show_on_canvas(StructurePanel::Show::points);
-      stage_.structure.start();
+    case StepAction::show_spofs:
+      pending_action_ = step.action;
+      widgets_.structure.show_on_canvas(StructurePanel::StructureOverlay::spofs);
+      widgets_.structure.start();
       return;
-    case Deed::fail:
-      waiting_ = step.deed;
-      stage_.playback.watch([&](Playback& playback) { fail_in_turn(step, playback); });
+    case StepAction::inject_failures:
+      pending_action_ = step.action;
+      widgets_.playback.play_scenario(
+          [&](Playback& playback) { inject_step_failures(step, playback); });
       return;
-    case Deed::compare:
-      waiting_ = step.deed;
-      stage_.compare.clear();
-      for (const LessonDesignPtr& design : {step.design, step.other})
-        stage_.compare.add(text(design->topology->name), design->topology);
-      stage_.compare.start();
+    case StepAction::compare:
+      pending_action_ = step.action;
+      widgets_.compare.clear();
+      for (const LessonDesignPtr& design : {step.design, step.second_design})
+        widgets_.compare.add_design(to_qstring(design->topology->name), design->topology);
+      widgets_.compare.start();
       return;
     default:
       return;

@@ -1,5 +1,7 @@
-// The course of a lesson: begins the deed of each step, waits for it, and tells the lesson's panel
-// what it has shown.
+// Drives a lesson: starts each step's action in the window and reports the result to the panel.
+//
+// Start reading this folder here. lesson_panel.hpp shows the current step, lessons_page.hpp lists
+// the lessons, and last_page.hpp shows the student's record.
 #pragma once
 
 #include <functional>
@@ -17,8 +19,8 @@ namespace nines::gui {
 class LessonFlow final : public QObject {
   Q_OBJECT
  public:
-  /// What a lesson plays on.
-  struct Stage {
+  /// The parts of the main window that a lesson controls.
+  struct Widgets {
     LessonPanel& lesson;
     ResultsPage& results;
     ComparePage& compare;
@@ -26,31 +28,31 @@ class LessonFlow final : public QObject {
     PlaybackPanel& playback;
     Document& document;
     CanvasScene& scene;
-    /// Puts the text of a topology on the canvas, under a name.
-    std::function<void(const QString& text, const QString& name)> open;
+    /// Opens the topology whose YAML is `text` on the canvas, as a document called `name`.
+    std::function<void(const QString& text, const QString& name)> open_design;
   };
-  LessonFlow(Stage stage, QObject* parent);
-  bool is_checking() const { return checking_.running(); }
+  LessonFlow(Widgets widgets, QObject* parent);
+  bool is_checking() const { return grading_task_.is_running(); }
 
  Q_SIGNALS:
-  /// The page of this deed is to be in front.
-  void shows(nines::Deed deed);
-  void say(const QString& text);
+  /// Asks the main window to switch to the page on which `action` is shown.
+  void action_page_requested(nines::StepAction action);
+  void status_message(const QString& text);
 
  private:
-  void open(const std::string& design);
+  void open_design(const std::string& design);
   void begin_step();
-  void begin_deed();
-  void check();
-  void solve();
-  void design_changed();
-  void done(const Seen& seen);
+  void begin_action();
+  void check_exercise();
+  void reveal_solution();
+  void on_design_changed();
+  void finish_action(const StepResult& result);
 
-  Stage stage_;
-  Task checking_;
-  bool is_opening_ = false;    ///< a design of the lesson
-  bool is_other_ = false;      ///< any document is being opened
-  Deed waiting_ = Deed::none;  ///< until it is over
+  Widgets widgets_;
+  BackgroundTask grading_task_;
+  bool is_opening_lesson_design_ = false;
+  bool is_opening_document_ = false;
+  StepAction pending_action_ = StepAction::none;
 };
 
 }  // namespace nines::gui

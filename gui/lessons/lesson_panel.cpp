@@ -6,273 +6,298 @@
 #include <QHBoxLayout>
 #include <QTimer>
 
-#include "gui/results/answer.hpp"
+#include "gui/results/result_snapshot.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/words.hpp"
 
 namespace nines::gui {
 
 std::vector<QString> lesson_paths() {
   std::vector<QString> paths;
-  for (const std::string& path : nines::lesson_paths(speaks_korean() ? "ko" : "en"))
-    paths.push_back(text(path));
+  for (const std::string& path : nines::bundled_lesson_paths(is_korean_ui() ? "ko" : "en"))
+    paths.push_back(to_qstring(path));
   return paths;
 }
 
-void LessonPanel::make_question() {
-  question_ = new QWidget;
-  auto* layout = new QVBoxLayout(question_);
+void LessonPanel::make_question_box() {
+  question_box_ = new QWidget;
+  auto* layout = new QVBoxLayout(question_box_);
   layout->setContentsMargins(4, 0, 4, 0);
   QFont bold;
   bold.setBold(true);
-  asked_ = new QLabel;
-  verdict_ = new QLabel;
-  verdict_->setObjectName("verdict");
-  for (QLabel* const label : {asked_, verdict_}) {
+  question_label_ = new QLabel;
+  verdict_label_ = new QLabel;
+  verdict_label_->setObjectName("verdict");
+  for (QLabel* const label : {question_label_, verdict_label_}) {
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setFont(bold);
   }
-  answers_ = new QVBoxLayout;
-  layout->addWidget(asked_);
-  layout->addLayout(answers_);
-  layout->addWidget(verdict_);
+  answers_layout_ = new QVBoxLayout;
+  layout->addWidget(question_label_);
+  layout->addLayout(answers_layout_);
+  layout->addWidget(verdict_label_);
 }
 
 LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
-  title_ = new QLabel;
-  title_->setWordWrap(true);
-  title_->setTextFormat(Qt::RichText);
-  text_ = new LessonText("lesson");
-  make_question();
-  exercise_ = new ExerciseBox;
-  do_ = make_button(ButtonRole::main, "deed");
-  back_ = new QPushButton;
-  back_->setObjectName("previous");
-  next_ = new QPushButton;
-  next_->setObjectName("next");
-  end_ = make_button(ButtonRole::link, "end-lesson");
+  title_label_ = new QLabel;
+  title_label_->setWordWrap(true);
+  title_label_->setTextFormat(Qt::RichText);
+  text_view_ = new LessonTextView("lesson");
+  make_question_box();
+  exercise_box_ = new ExerciseBox;
+  action_button_ = make_button(ButtonRole::primary, "deed");
+  back_button_ = new QPushButton;
+  back_button_->setObjectName("previous");
+  next_button_ = new QPushButton;
+  next_button_->setObjectName("next");
+  end_button_ = make_button(ButtonRole::link, "end-lesson");
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(2 * kSpace, 2 * kSpace, 2 * kSpace, 2 * kSpace);
-  layout->addWidget(title_);
-  layout->addWidget(text_, 1);
-  layout->addWidget(question_);
-  layout->addWidget(exercise_);
-  layout->addWidget(do_);
-  auto* last = new QHBoxLayout;
-  last->addWidget(end_);
-  last->addStretch();
-  last->addWidget(back_);
-  last->addWidget(next_);
-  layout->addLayout(last);
-  connect(do_, &QPushButton::clicked, this, &LessonPanel::do_deed);
-  connect(exercise_, &ExerciseBox::hint_asked, this, &LessonPanel::show_hint);
-  connect(back_, &QPushButton::clicked, this, &LessonPanel::back);
-  connect(next_, &QPushButton::clicked, this, &LessonPanel::next);
-  connect(end_, &QPushButton::clicked, this, &LessonPanel::end_asked);
-  texts_.set([this] {
-    end_->setText(tr("End lesson"));
-    back_->setText(tr("Back"));
-    next_->setText(tr("Next"));
-    do_->setText(tr("Run it"));
-    text_->setAccessibleName(tr("Lesson"));
-    if (!active()) return exercise_->show_exercise({}, {}, nullptr);  // its controls have names
-    // A lesson that comes with the program has a text in each language.
+  layout->setContentsMargins(2 * kSpacing, 2 * kSpacing, 2 * kSpacing, 2 * kSpacing);
+  layout->addWidget(title_label_);
+  layout->addWidget(text_view_, 1);
+  layout->addWidget(question_box_);
+  layout->addWidget(exercise_box_);
+  layout->addWidget(action_button_);
+  auto* navigation_row = new QHBoxLayout;
+  navigation_row->addWidget(end_button_);
+  navigation_row->addStretch();
+  navigation_row->addWidget(back_button_);
+  navigation_row->addWidget(next_button_);
+  layout->addLayout(navigation_row);
+  connect(action_button_, &QPushButton::clicked, this, &LessonPanel::run_action);
+  connect(exercise_box_, &ExerciseBox::hint_requested, this, &LessonPanel::reveal_next_hint);
+  connect(back_button_, &QPushButton::clicked, this, &LessonPanel::previous_step);
+  connect(next_button_, &QPushButton::clicked, this, &LessonPanel::next_step);
+  connect(end_button_, &QPushButton::clicked, this, &LessonPanel::end_requested);
+  retranslator_.add([this] {
+    end_button_->setText(tr("End lesson"));
+    back_button_->setText(tr("Back"));
+    next_button_->setText(tr("Next"));
+    action_button_->setText(tr("Run it"));
+    text_view_->setAccessibleName(tr("Lesson"));
+    // With no lesson, only set the texts and accessible names of the exercise controls.
+    if (!is_active()) return exercise_box_->show_exercise({}, {}, nullptr);
+    // Reload a bundled lesson in the new language.
     for (const QString& path : lesson_paths()) {
-      const QString other =
-          QString(path).replace(speaks_korean() ? "/lessons/ko/" : "/lessons/en/",
-                                speaks_korean() ? "/lessons/en/" : "/lessons/ko/");
-      if (other == text(lesson().path)) progress_->lesson = read_lesson(utf8(path));
+      const QString other_language_path =
+          QString(path).replace(is_korean_ui() ? "/lessons/ko/" : "/lessons/en/",
+                                is_korean_ui() ? "/lessons/en/" : "/lessons/ko/");
+      if (other_language_path == to_qstring(lesson().path))
+        progress_->lesson = read_lesson(to_utf8(path));
     }
-    show_step();
+    update_step();
   });
 }
 
 void LessonPanel::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
-  if (event->type() == QEvent::PaletteChange && active()) show_step();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
+  if (event->type() == QEvent::PaletteChange && is_active()) update_step();
   QWidget::changeEvent(event);
 }
 
-void LessonPanel::begin(Lesson lesson) {
+void LessonPanel::begin_lesson(Lesson lesson) {
   progress_ = std::make_unique<LessonProgress>(std::move(lesson));
   show();
-  go_to(0);
+  go_to_step(0);
 }
 
-void LessonPanel::go_to(std::size_t step) {
-  progress_->step = step;
+void LessonPanel::go_to_step(std::size_t step) {
+  progress_->step_index = step;
   const Attempt& attempt = progress_->attempt();
-  answered_ = attempt.answer ? static_cast<int>(*attempt.answer) : -1;
-  shown_ = progress_->marking();
-  if (this->step().deed == Deed::design && progress_->drafts[step] != attempt.design)
-    shown_.reset();
-  begun_ = shown_.has_value();
-  exercise_->set_typed(attempt.typed);
-  show_step();
-  Q_EMIT step_begins();
-  exercise_->focus_answer();
+  selected_answer_ = attempt.answer_index ? static_cast<int>(*attempt.answer_index) : -1;
+  displayed_grade_ = progress_->grade();
+  if (this->step().action == StepAction::design_exercise &&
+      progress_->drafts[step] != attempt.design_yaml)
+    displayed_grade_.reset();
+  action_started_ = displayed_grade_.has_value();
+  exercise_box_->set_typed_answer(attempt.typed_text);
+  update_step();
+  Q_EMIT step_started();
+  exercise_box_->focus_answer();
 }
 
-/// The text of the step, its hints so far and, once the step is done, its explanation.
-void LessonPanel::show_text() {
-  const LessonStep& now = step();
-  std::string markdown = "### " + cli::in_markdown(now.title) + "\n\n" + now.text;
-  const bool is_done = shown_ && (shown_->is_right || !is_exercise(now.deed));
-  for (std::size_t h = 0; h < progress_->attempt().hints && !is_done; ++h)
-    markdown += "\n\n**" + utf8(tr("Hint %1:").arg(h + 1)) + "** " + now.hints[h];
+/// Shows the step's text with the hints revealed so far, or with its explanation once it is done.
+void LessonPanel::update_text() {
+  const LessonStep& current = step();
+  std::string markdown = "### " + report::escape_markdown(current.title) + "\n\n" + current.text;
+  const bool is_done =
+      displayed_grade_ && (displayed_grade_->is_correct || !is_exercise(current.action));
+  for (std::size_t h = 0; h < progress_->attempt().hints_shown && !is_done; ++h)
+    markdown += "\n\n**" + to_utf8(tr("Hint %1:").arg(h + 1)) + "** " + current.hints[h];
   if (is_done)
-    markdown += "\n\n" + cli::LessonWords(now, language_of_window()).explanation(shown_->seen);
-  text_->show_sheet(lesson(), {markdown});
-  if (!is_done && progress_->attempt().hints == 0) return;
-  // What is new stands at the end, and the room for it is known after the next layout.
-  QTimer::singleShot(0, text_, [this] { text_->moveCursor(QTextCursor::End); });
+    markdown += "\n\n" + report::LessonStepText(current, ui_language())
+                             .explanation_markdown(displayed_grade_->result);
+  text_view_->show_sheet(lesson(), {markdown});
+  if (!is_done && progress_->attempt().hints_shown == 0) return;
+  // New text is at the end. Scroll there after the next layout, when the view's size is known.
+  QTimer::singleShot(0, text_view_, [this] { text_view_->moveCursor(QTextCursor::End); });
 }
 
-void LessonPanel::show_step() {
-  title_->setText(
+void LessonPanel::update_step() {
+  title_label_->setText(
       QStringLiteral("<b>%1</b><br/><span style=\"color:%2\">%3</span>")
-          .arg(text(lesson().title).toHtmlEscaped(), theme_of(palette()).faint.name(),
-               tr("step %1 of %2").arg(progress_->step + 1).arg(lesson().steps.size())));
-  show_text();
-  for (QRadioButton* button : buttons_) {
+          .arg(to_qstring(lesson().title).toHtmlEscaped(), theme_of(palette()).muted_text.name(),
+               tr("step %1 of %2").arg(progress_->step_index + 1).arg(lesson().steps.size())));
+  update_text();
+  for (QRadioButton* button : answer_buttons_) {
     button->hide();
     button->deleteLater();
   }
-  buttons_.clear();
+  answer_buttons_.clear();
   for (std::size_t i = 0; i < step().answers.size(); ++i) {
     auto* button = new QRadioButton;
-    answers_->addWidget(button);
-    buttons_.push_back(button);
-    connect(button, &QRadioButton::clicked, this, [this, i] { answer(static_cast<int>(i)); });
+    answers_layout_->addWidget(button);
+    answer_buttons_.push_back(button);
+    connect(button, &QRadioButton::clicked, this,
+            [this, i] { select_answer(static_cast<int>(i)); });
   }
-  show_answers();
+  update_answers();
 }
 
-/// The choice stays to be seen, and what was right beside it.
-void LessonPanel::show_answers() {
-  const LessonStep& now = step();
+/// Updates the answer buttons and the verdict. After grading, marks the chosen and correct answers.
+void LessonPanel::update_answers() {
+  const LessonStep& current = step();
   const Theme theme = theme_of(palette());
-  const auto right = shown_ ? right_answer(now, shown_->seen) : std::nullopt;
-  const bool is_nothing = shown_ && shown_->seen.is_nothing;
-  question_->setVisible(!now.question.empty() || is_nothing);
-  asked_->setText(text(now.question));
-  for (std::size_t i = 0; i < buttons_.size(); ++i) {
-    const bool is_chosen = static_cast<int>(i) == answered_;
-    const QString sign = !right                           ? QString()
-                         : is_right(now, i, shown_->seen) ? QStringLiteral("✓ ")
-                         : is_chosen                      ? QStringLiteral("✗ ")
-                                                          : QString();
-    buttons_[i]->setText(sign + text(now.answers[i].text).replace('&', "&&"));
-    buttons_[i]->setChecked(is_chosen);
-    // To be read, though no longer to be changed.
-    const bool is_final = progress_->attempt().answer.has_value();
-    buttons_[i]->setAttribute(Qt::WA_TransparentForMouseEvents, is_final);
-    buttons_[i]->setFocusPolicy(is_final ? Qt::NoFocus : Qt::StrongFocus);
+  const auto correct_index =
+      displayed_grade_ ? first_correct_answer(current, displayed_grade_->result) : std::nullopt;
+  const bool nothing_failed = displayed_grade_ && displayed_grade_->result.no_failure_injected;
+  question_box_->setVisible(!current.question.empty() || nothing_failed);
+  question_label_->setText(to_qstring(current.question));
+  for (std::size_t i = 0; i < answer_buttons_.size(); ++i) {
+    const bool is_chosen = static_cast<int>(i) == selected_answer_;
+    const QString prefix = !correct_index ? QString()
+                           : is_correct_answer(current, i, displayed_grade_->result)
+                               ? QStringLiteral("✓ ")
+                           : is_chosen ? QStringLiteral("✗ ")
+                                       : QString();
+    answer_buttons_[i]->setText(prefix + to_qstring(current.answers[i].text).replace('&', "&&"));
+    answer_buttons_[i]->setChecked(is_chosen);
+    // Lock a submitted answer without disabling the buttons, which would grey out their text.
+    const bool is_final = progress_->attempt().answer_index.has_value();
+    answer_buttons_[i]->setAttribute(Qt::WA_TransparentForMouseEvents, is_final);
+    answer_buttons_[i]->setFocusPolicy(is_final ? Qt::NoFocus : Qt::StrongFocus);
   }
-  verdict_->setVisible(is_nothing || (shown_ && !now.answers.empty()));
-  const bool good = shown_ && shown_->is_right;
-  QPalette colors = verdict_->palette();
-  colors.setColor(QPalette::WindowText, !right ? theme.faint : good ? theme.good : theme.bad);
-  verdict_->setPalette(colors);
-  verdict_->setText(is_nothing ? tr("Nothing has failed, so nothing is judged.")
-                    : !right   ? tr("No answer fits what was seen, so nothing is judged.")
-                    : good     ? tr("That is right.")
-                               : tr("Not quite: %1.").arg(text(now.answers[*right].text)));
-  show_buttons();
+  verdict_label_->setVisible(nothing_failed || (displayed_grade_ && !current.answers.empty()));
+  const bool is_correct = displayed_grade_ && displayed_grade_->is_correct;
+  QPalette colors = verdict_label_->palette();
+  colors.setColor(QPalette::WindowText, !correct_index ? theme.muted_text
+                                        : is_correct   ? theme.good
+                                                       : theme.bad);
+  verdict_label_->setPalette(colors);
+  verdict_label_->setText(
+      nothing_failed   ? tr("Nothing has failed, so nothing is judged.")
+      : !correct_index ? tr("No answer fits what was seen, so nothing is judged.")
+      : is_correct     ? tr("That is right.")
+                   : tr("Not quite: %1.").arg(to_qstring(current.answers[*correct_index].text)));
+  update_buttons();
 }
 
-void LessonPanel::show_buttons() {
-  const LessonStep& now = step();
-  const bool exercises = is_exercise(now.deed);
-  exercise_->setVisible(exercises);
-  if (exercises) exercise_->show_exercise(now, progress_->attempt(), shown_ ? &*shown_ : nullptr);
-  const bool again = shown_.has_value();
-  const bool has_deed = !exercises && (now.deed != Deed::none || !now.answers.empty());
-  do_->setVisible(has_deed && (now.deed != Deed::none || !again));
-  do_->setEnabled((now.answers.empty() || answered_ >= 0) && (again || !begun_));
-  do_->setText(now.deed == Deed::run      ? again ? tr("Run it again") : tr("Run it")
-                    : now.deed == Deed::points ? tr("Show single points of failure")
-               : now.deed == Deed::fail   ? again ? tr("Watch it again") : tr("Fail it and watch")
-                 : now.deed == Deed::none ? tr("Check")
-                                          : tr("Compare the two"));
-  const bool is_open = exercises && !(again && shown_->is_right) &&
-                       !(progress_->marking() && progress_->marking()->is_right);
-  back_->setEnabled(progress_->step > 0);
-  next_->setText(progress_->step + 1 == lesson().steps.size() ? tr("Finish")
-                 : is_open                                    ? tr("Skip")
-                                                              : tr("Next"));
-  next_->setEnabled(again || !has_deed);
-  set_role(*do_, again ? ButtonRole::usual : ButtonRole::main);
-  set_role(*next_, next_->isEnabled() && !is_open ? ButtonRole::main : ButtonRole::usual);
+void LessonPanel::update_buttons() {
+  const LessonStep& current = step();
+  const bool has_exercise = is_exercise(current.action);
+  exercise_box_->setVisible(has_exercise);
+  if (has_exercise)
+    exercise_box_->show_exercise(current, progress_->attempt(),
+                                 displayed_grade_ ? &*displayed_grade_ : nullptr);
+  const bool has_result = displayed_grade_.has_value();
+  const bool has_action =
+      !has_exercise && (current.action != StepAction::none || !current.answers.empty());
+  action_button_->setVisible(has_action && (current.action != StepAction::none || !has_result));
+  action_button_->setEnabled((current.answers.empty() || selected_answer_ >= 0) &&
+                             (has_result || !action_started_));
+  action_button_->setText(
+      current.action == StepAction::simulate     ? has_result ? tr("Run it again") : tr("Run it")
+          : current.action == StepAction::show_spofs ? tr("Show single points of failure")
+      : current.action == StepAction::inject_failures
+          ? has_result ? tr("Watch it again") : tr("Fail it and watch")
+      : current.action == StepAction::none ? tr("Check")
+                                           : tr("Compare the two"));
+  const bool is_unsolved = has_exercise && !(has_result && displayed_grade_->is_correct) &&
+                           !(progress_->grade() && progress_->grade()->is_correct);
+  back_button_->setEnabled(progress_->step_index > 0);
+  next_button_->setText(progress_->step_index + 1 == lesson().steps.size() ? tr("Finish")
+                        : is_unsolved                                      ? tr("Skip")
+                                                                           : tr("Next"));
+  next_button_->setEnabled(has_result || !has_action);
+  set_button_role(*action_button_, has_result ? ButtonRole::normal : ButtonRole::primary);
+  set_button_role(*next_button_, next_button_->isEnabled() && !is_unsolved ? ButtonRole::primary
+                                                                           : ButtonRole::normal);
 }
 
-void LessonPanel::answer(int which) {
-  if (progress_->attempt().answer) return;
-  answered_ = which;
-  show_answers();
+void LessonPanel::select_answer(int index) {
+  if (progress_->attempt().answer_index) return;
+  selected_answer_ = index;
+  update_answers();
 }
 
-void LessonPanel::do_deed() {
-  if (!active()) return;
-  begun_ = true;
-  if (answered_ >= 0) progress_->attempt().answer = answered_;
-  shown_.reset();
-  show_step();
-  step().deed == Deed::none ? deed_done({}) : Q_EMIT deed_asked();
+void LessonPanel::run_action() {
+  if (!is_active()) return;
+  action_started_ = true;
+  if (selected_answer_ >= 0) progress_->attempt().answer_index = selected_answer_;
+  displayed_grade_.reset();
+  update_step();
+  step().action == StepAction::none ? show_action_result({}) : Q_EMIT action_requested();
 }
 
-void LessonPanel::deed_done(const Seen& seen) {
-  if (!active()) return;
-  progress_->marking() = shown_ = marked(step(), progress_->attempt(), seen);
-  show_text();
-  show_answers();
+void LessonPanel::show_action_result(const StepResult& result) {
+  if (!is_active()) return;
+  progress_->grade() = displayed_grade_ = grade_answer(step(), progress_->attempt(), result);
+  update_text();
+  update_answers();
 }
 
-void LessonPanel::show_hint() {
+void LessonPanel::reveal_next_hint() {
   Attempt& attempt = progress_->attempt();
-  attempt.hints = std::min(attempt.hints + 1, step().hints.size());
-  if (shown_ && shown_->is_right) shown_.reset();
-  show_step();
+  attempt.hints_shown = std::min(attempt.hints_shown + 1, step().hints.size());
+  if (displayed_grade_ && displayed_grade_->is_correct) displayed_grade_.reset();
+  update_step();
 }
 
-void LessonPanel::checked(const Attempt& attempt, Marking marking) {
-  if (!marking.problem.empty()) marking.problem = utf8(told(marking.problem));
-  Attempt& kept = progress_->attempt();
-  if (!kept.saw_solution && !earns_point(kept, progress_->marking())) {
-    kept = {{}, attempt.design, attempt.found, attempt.typed, kept.checks + 1, kept.hints};
-    progress_->marking() = marking;
-    progress_->is_kept = false;
+void LessonPanel::record_attempt(const Attempt& attempt, Grade grade) {
+  if (!grade.load_error.empty()) grade.load_error = to_utf8(translate_message(grade.load_error));
+  Attempt& recorded = progress_->attempt();
+  if (!recorded.saw_solution && !earns_point(recorded, progress_->grade())) {
+    recorded = {{},
+                attempt.design_yaml,
+                attempt.selected_names,
+                attempt.typed_text,
+                recorded.check_count + 1,
+                recorded.hints_shown};
+    progress_->grade() = grade;
+    progress_->is_saved = false;
   }
-  shown_ = std::move(marking);
-  show_step();
+  displayed_grade_ = std::move(grade);
+  update_step();
 }
 
-void LessonPanel::show_solution(const Marking& solution) {
-  progress_->attempt().saw_solution = !earns_point(progress_->attempt(), progress_->marking());
-  shown_ = solution;
-  show_step();
+void LessonPanel::show_solution(const Grade& solution) {
+  progress_->attempt().saw_solution = !earns_point(progress_->attempt(), progress_->grade());
+  displayed_grade_ = solution;
+  update_step();
 }
 
-void LessonPanel::forget_check() {
-  if (!shown_) return;
-  shown_.reset();
-  show_step();
+void LessonPanel::clear_grade() {
+  if (!displayed_grade_) return;
+  displayed_grade_.reset();
+  update_step();
 }
 
-void LessonPanel::next() {
-  if (!active()) return;
-  if (progress_->step + 1 < lesson().steps.size()) return go_to(progress_->step + 1);
-  std::ranges::any_of(lesson().steps, &LessonStep::is_scored) ? Q_EMIT finished() : end();
+void LessonPanel::next_step() {
+  if (!is_active()) return;
+  if (progress_->step_index + 1 < lesson().steps.size())
+    return go_to_step(progress_->step_index + 1);
+  std::ranges::any_of(lesson().steps, &LessonStep::is_scored) ? Q_EMIT finished() : end_lesson();
 }
 
-void LessonPanel::back() {
-  if (active() && progress_->step > 0) go_to(progress_->step - 1);
+void LessonPanel::previous_step() {
+  if (is_active() && progress_->step_index > 0) go_to_step(progress_->step_index - 1);
 }
 
-void LessonPanel::end() {
-  if (!active()) return;
-  const std::unique_ptr<LessonProgress> ending = std::move(progress_);  // others still point to it
+void LessonPanel::end_lesson() {
+  if (!is_active()) return;
+  // Keep the progress alive while `ended` is emitted, because other widgets still point to it.
+  const std::unique_ptr<LessonProgress> ending_progress = std::move(progress_);
   hide();
   Q_EMIT ended();
 }

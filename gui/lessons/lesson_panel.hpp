@@ -1,4 +1,4 @@
-// The lesson that is going on: its text, a question or an exercise, and what the answer is worth.
+// The panel that shows the current lesson step: its text, its question or exercise, and the grade.
 #pragma once
 
 #include <optional>
@@ -10,44 +10,44 @@
 #include <QVBoxLayout>
 
 #include "gui/lessons/exercise_box.hpp"
-#include "gui/lessons/lesson_text.hpp"
+#include "gui/lessons/lesson_text_view.hpp"
 #include "gui/lessons/progress.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
 
-/// The paths of the lessons that come with the program, in its language.
+/// Returns the paths of the bundled lessons in the current UI language.
 std::vector<QString> lesson_paths();
 
 class LessonPanel final : public QWidget {
   Q_OBJECT
  public:
   explicit LessonPanel(QWidget* parent = nullptr);
-  void begin(Lesson lesson);
-  bool active() const { return progress_ != nullptr; }
+  void begin_lesson(Lesson lesson);
+  bool is_active() const { return progress_ != nullptr; }
   LessonProgress& progress() { return *progress_; }
   const Lesson& lesson() const { return progress_->lesson; }
-  const LessonStep& step() const { return progress_->now(); }
-  ExerciseBox& exercise() { return *exercise_; }
-  /// The class has chosen; it may choose anew until something is shown.
-  void answer(int which);
-  void next();
-  void back();
-  void end();
-  /// What has come of the deed.
-  void deed_done(const Seen& seen);
-  /// What an attempt at an exercise is worth.
-  void checked(const Attempt& attempt, Marking marking);
-  void show_solution(const Marking& solution);
-  /// Removes the marks of the goals, since the design has changed after its check.
-  void forget_check();
+  const LessonStep& step() const { return progress_->current_step(); }
+  ExerciseBox& exercise_box() { return *exercise_box_; }
+  /// Selects an answer. The choice can be changed until the step's action is started.
+  void select_answer(int index);
+  void next_step();
+  void previous_step();
+  void end_lesson();
+  /// Grades the selected answer against the `result` of the step's action, and shows the grade.
+  void show_action_result(const StepResult& result);
+  /// Shows `grade`, and records the attempt unless the student has the point or saw the solution.
+  void record_attempt(const Attempt& attempt, Grade grade);
+  void show_solution(const Grade& solution);
+  /// Removes the displayed grade, because the design has changed since it was checked.
+  void clear_grade();
 
  Q_SIGNALS:
-  /// A step begins: its topology is to be on the canvas.
-  void step_begins();
-  void deed_asked();
-  void end_asked();
-  /// The last step is over, and there is a score.
+  /// Emitted when a step begins, so that its topology can be opened on the canvas.
+  void step_started();
+  void action_requested();
+  void end_requested();
+  /// Emitted after the last step, if the lesson has a score to show.
   void finished();
   void ended();
 
@@ -55,33 +55,33 @@ class LessonPanel final : public QWidget {
   void changeEvent(QEvent* event) override;
 
  private:
-  void make_question();
-  void go_to(std::size_t step);
-  void do_deed();
-  void show_hint();
-  void show_step();
-  void show_text();
-  void show_answers();
-  void show_buttons();
+  void make_question_box();
+  void go_to_step(std::size_t step);
+  void run_action();
+  void reveal_next_hint();
+  void update_step();
+  void update_text();
+  void update_answers();
+  void update_buttons();
 
-  Texts texts_;
+  Retranslator retranslator_;
   std::unique_ptr<LessonProgress> progress_;
-  int answered_ = -1;
-  bool begun_ = false;            ///< something is shown, or was
-  std::optional<Marking> shown_;  ///< once that is over; of an exercise its last check
+  int selected_answer_ = -1;
+  bool action_started_ = false;
+  std::optional<Grade> displayed_grade_;  ///< from the finished action, or an exercise's last check
 
-  QLabel* title_;
-  LessonText* text_;
-  QWidget* question_ = nullptr;
-  QLabel* asked_ = nullptr;
-  QVBoxLayout* answers_ = nullptr;
-  std::vector<QRadioButton*> buttons_;
-  QLabel* verdict_ = nullptr;
-  ExerciseBox* exercise_;
-  QPushButton* do_;
-  QPushButton* back_;
-  QPushButton* next_;
-  QPushButton* end_;
+  QLabel* title_label_;
+  LessonTextView* text_view_;
+  QWidget* question_box_ = nullptr;
+  QLabel* question_label_ = nullptr;
+  QVBoxLayout* answers_layout_ = nullptr;
+  std::vector<QRadioButton*> answer_buttons_;
+  QLabel* verdict_label_ = nullptr;
+  ExerciseBox* exercise_box_;
+  QPushButton* action_button_;
+  QPushButton* back_button_;
+  QPushButton* next_button_;
+  QPushButton* end_button_;
 };
 
 }  // namespace nines::gui

@@ -7,34 +7,36 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/lessons/lesson_panel.hpp"
-#include "gui/start/library_view.hpp"
-#include "gui/style/poster_controls.hpp"
+#include "gui/start/library_preview.hpp"
+#include "gui/style/formatting.hpp"
+#include "gui/style/painted_controls.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/words.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 
 namespace {
 
-constexpr int kCopyRole = Qt::UserRole + 1;  ///< the path of a lesson on the shelf
+/// Path of the saved copy; empty for a bundled lesson.
+constexpr int kCopyPathRole = Qt::UserRole + 1;
 
-void compose_lesson(Poster& poster, const QModelIndex& row) {
-  const double y = poster
-                       .write(row.data().toString(), {TypeSize::text, &Theme::accent, Weight::bold},
-                              {}, poster.width())
-                       .bottom();
-  poster.write(row.data(Qt::ToolTipRole).toString(), {TypeSize::note, &Theme::faint}, {0, y},
-               poster.width());
+void compose_lesson_row(PaintedPage& page, const QModelIndex& row) {
+  const double y =
+      page.add_text(row.data().toString(), {FontSize::body, &Theme::accent, FontWeight::bold}, {},
+                    page.width())
+          .bottom();
+  page.add_text(row.data(Qt::ToolTipRole).toString(), {FontSize::caption, &Theme::muted_text},
+                {0, y}, page.width());
 }
 
 }  // namespace
 
-LessonsPage::LessonsPage(LessonShelf shelf) : shelf_(std::move(shelf)) {
-  lessons_ = new QListWidget;
-  lessons_->setObjectName("lessons");
-  lessons_->setResizeMode(QListView::Adjust);
-  new PosterRows(compose_lesson, *lessons_);
+LessonsPage::LessonsPage(RecentLessons recent_lessons)
+    : recent_lessons_(std::move(recent_lessons)) {
+  lesson_list_ = new QListWidget;
+  lesson_list_->setObjectName("lessons");
+  lesson_list_->setResizeMode(QListView::Adjust);
+  new PaintedRowDelegate(compose_lesson_row, *lesson_list_);
   gallery_ = new QListWidget;
   gallery_->setObjectName("gallery");
   gallery_->setViewMode(QListView::IconMode);
@@ -45,177 +47,182 @@ LessonsPage::LessonsPage(LessonShelf shelf) : shelf_(std::move(shelf)) {
   gallery_->setMovement(QListView::Static);
   gallery_->setWordWrap(true);
   gallery_->setSpacing(6);
-  lessons_title_ = new Caption(TypeSize::heading);
-  gallery_title_ = new Caption(TypeSize::heading);
-  about_ = new QTextBrowser;
-  about_->setFrameShape(QFrame::NoFrame);
-  open_ = new QPushButton;
-  compare_ = new QPushButton;
+  lessons_title_ = new ThemedLabel(FontSize::heading);
+  gallery_title_ = new ThemedLabel(FontSize::heading);
+  description_view_ = new QTextBrowser;
+  description_view_->setFrameShape(QFrame::NoFrame);
+  open_button_ = new QPushButton;
+  compare_button_ = new QPushButton;
   auto* buttons = new QVBoxLayout;
-  buttons->setSpacing(kSpace);
-  buttons->addWidget(open_);
-  buttons->addWidget(compare_);
+  buttons->setSpacing(kSpacing);
+  buttons->addWidget(open_button_);
+  buttons->addWidget(compare_button_);
   buttons->addStretch();
-  auto* below = new QHBoxLayout;
-  below->addWidget(about_, 1);
-  below->addLayout(buttons);
+  auto* bottom_row = new QHBoxLayout;
+  bottom_row->addWidget(description_view_, 1);
+  bottom_row->addLayout(buttons);
   auto* layout = new QGridLayout(this);
-  layout->setContentsMargins(4 * kSpace, 2 * kSpace, 2 * kSpace, kSpace);
-  layout->setHorizontalSpacing(4 * kSpace);
-  QPushButton* const from_file = make_button(ButtonRole::link, "open-lesson");
-  connect(from_file, &QPushButton::clicked, this, &LessonsPage::file_asked);
-  auto* head = new QHBoxLayout;
-  head->addWidget(lessons_title_, 1);
-  head->addWidget(from_file);
-  layout->addLayout(head, 0, 0);
-  layout->addWidget(lessons_, 1, 0, 2, 1);
+  layout->setContentsMargins(4 * kSpacing, 2 * kSpacing, 2 * kSpacing, kSpacing);
+  layout->setHorizontalSpacing(4 * kSpacing);
+  QPushButton* const open_file_button = make_button(ButtonRole::link, "open-lesson");
+  connect(open_file_button, &QPushButton::clicked, this, &LessonsPage::open_file_requested);
+  auto* header = new QHBoxLayout;
+  header->addWidget(lessons_title_, 1);
+  header->addWidget(open_file_button);
+  layout->addLayout(header, 0, 0);
+  layout->addWidget(lesson_list_, 1, 0, 2, 1);
   layout->addWidget(gallery_title_, 0, 1);
   layout->addWidget(gallery_, 1, 1);
-  layout->addLayout(below, 2, 1);
+  layout->addLayout(bottom_row, 2, 1);
   layout->setColumnStretch(0, 1);
   layout->setColumnStretch(1, 2);
   layout->setRowStretch(1, 1);
-  about_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-  lessons_->setContextMenuPolicy(Qt::CustomContextMenu);
-  connect(lessons_, &QWidget::customContextMenuRequested, this, [this](QPoint at) {
-    const QString copy = lessons_->indexAt(at).data(kCopyRole).toString();
-    if (copy.isEmpty()) return;
+  description_view_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+  lesson_list_->setContextMenuPolicy(Qt::CustomContextMenu);
+  connect(lesson_list_, &QWidget::customContextMenuRequested, this, [this](QPoint position) {
+    const QString copy_path = lesson_list_->indexAt(position).data(kCopyPathRole).toString();
+    if (copy_path.isEmpty()) return;
     QMenu menu;
     menu.addAction(tr("Remove from the list"));
-    if (menu.exec(lessons_->viewport()->mapToGlobal(at)) != nullptr && QFile::remove(copy))
-      list_lessons();
+    if (menu.exec(lesson_list_->viewport()->mapToGlobal(position)) != nullptr &&
+        QFile::remove(copy_path))
+      populate_lesson_list();
   });
-  texts_.set([this, from_file] {
-    from_file->setText(tr("Open a file…"));
+  retranslator_.add([this, open_file_button] {
+    open_file_button->setText(tr("Open a file…"));
     lessons_title_->setText(tr("Lessons"));
     gallery_title_->setText(tr("Gallery of the library"));
-    lessons_->setAccessibleName(tr("Lessons"));
+    lesson_list_->setAccessibleName(tr("Lessons"));
     gallery_->setAccessibleName(tr("Gallery of the library"));
-    about_->setAccessibleName(tr("What it teaches"));
-    open_->setText(tr("Open"));
-    compare_->setText(tr("Compare"));
-    fill();
+    description_view_->setAccessibleName(tr("What it teaches"));
+    open_button_->setText(tr("Open"));
+    compare_button_->setText(tr("Compare"));
+    populate();
   });
-  const auto begin = [this](const QListWidgetItem* item) {
-    Q_EMIT begin_lesson(item->data(Qt::UserRole).toString());
+  const auto request_lesson = [this](const QListWidgetItem* item) {
+    Q_EMIT lesson_requested(item->data(Qt::UserRole).toString());
   };
-  connect(lessons_, &QListWidget::itemClicked, this, begin);
-  connect(lessons_, &QListWidget::itemActivated, this, begin);
+  connect(lesson_list_, &QListWidget::itemClicked, this, request_lesson);
+  connect(lesson_list_, &QListWidget::itemActivated, this, request_lesson);
   connect(gallery_, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
-    Q_EMIT open_topology(item->data(Qt::UserRole).toString());
+    Q_EMIT open_topology_requested(item->data(Qt::UserRole).toString());
   });
-  connect(gallery_, &QListWidget::currentItemChanged, this, &LessonsPage::show_about);
-  connect(open_, &QPushButton::clicked, this, [this] {
+  connect(gallery_, &QListWidget::currentItemChanged, this, &LessonsPage::update_description);
+  connect(open_button_, &QPushButton::clicked, this, [this] {
     if (const auto* item = gallery_->currentItem()) {
-      Q_EMIT open_topology(item->data(Qt::UserRole).toString());
+      Q_EMIT open_topology_requested(item->data(Qt::UserRole).toString());
     }
   });
-  connect(compare_, &QPushButton::clicked, this, [this] {
+  connect(compare_button_, &QPushButton::clicked, this, [this] {
     if (const auto* item = gallery_->currentItem()) {
-      Q_EMIT compare_topology(item->data(Qt::UserRole).toString());
+      Q_EMIT compare_topology_requested(item->data(Qt::UserRole).toString());
     }
   });
-  // One picture after the other, so that the window never waits.
-  drawing_.setInterval(0);
-  connect(&drawing_, &QTimer::timeout, this, &LessonsPage::draw_next);
+  // Draw one thumbnail per pass of the event loop, so that the window stays responsive.
+  thumbnail_timer_.setInterval(0);
+  connect(&thumbnail_timer_, &QTimer::timeout, this, &LessonsPage::draw_next_thumbnail);
 }
 
 void LessonsPage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
-    set_sizes();
-    next_ = 0;
-    if (isVisible()) drawing_.start();
+    update_sizes();
+    next_thumbnail_ = 0;
+    if (isVisible()) thumbnail_timer_.start();
   }
   QWidget::changeEvent(event);
 }
 
 void LessonsPage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
-  if (next_ < gallery_->count()) drawing_.start();
+  if (next_thumbnail_ < gallery_->count()) thumbnail_timer_.start();
 }
 
-void LessonsPage::set_sizes() {
-  gallery_->setIconSize(kLibraryPicture * text_scale());
-  gallery_->setGridSize((kLibraryPicture + QSize(16, 72)) * text_scale());
-  about_->setMinimumHeight(scaled(96));
+void LessonsPage::update_sizes() {
+  gallery_->setIconSize(kThumbnailSize * text_scale());
+  gallery_->setGridSize((kThumbnailSize + QSize(16, 72)) * text_scale());
+  description_view_->setMinimumHeight(scaled_px(96));
 }
 
-void LessonsPage::keep(const Lesson& lesson) {
+void LessonsPage::remember_lesson(const Lesson& lesson) {
   for (const char* language : {"en", "ko"}) {
-    if (contains(nines::lesson_paths(language), lesson.path)) return;
+    if (contains(nines::bundled_lesson_paths(language), lesson.path)) return;
   }
-  shelf_.keep(lesson);
-  // The list may be telling of a click just now.
-  QTimer::singleShot(0, this, &LessonsPage::list_lessons);
+  recent_lessons_.add(lesson);
+  // Deferred, because the list may be emitting a click signal for an item that would be deleted.
+  QTimer::singleShot(0, this, &LessonsPage::populate_lesson_list);
 }
 
-void LessonsPage::list_lessons() {
-  lessons_->clear();
-  std::vector<LessonShelf::Kept> all = shelf_.all();
-  for (const QString& path : lesson_paths()) all.push_back({{}, path});
-  for (const auto& [copy, path] : all) {
-    const Lesson head = read_lesson_head(utf8(copy.isEmpty() ? path : copy));
-    auto* item = new QListWidgetItem(text(head.title));
-    item->setToolTip(text(head.author.empty() ? head.about : head.author + " · " + head.about));
+void LessonsPage::populate_lesson_list() {
+  lesson_list_->clear();
+  std::vector<RecentLessons::Entry> entries = recent_lessons_.entries();
+  for (const QString& path : lesson_paths()) entries.push_back({{}, path});
+  for (const auto& [copy_path, path] : entries) {
+    const Lesson metadata = read_lesson_metadata(to_utf8(copy_path.isEmpty() ? path : copy_path));
+    auto* item = new QListWidgetItem(to_qstring(metadata.title));
+    item->setToolTip(to_qstring(metadata.author.empty()
+                                    ? metadata.description
+                                    : metadata.author + " · " + metadata.description));
     item->setData(Qt::UserRole, path);
-    item->setData(kCopyRole, copy);
-    lessons_->addItem(item);
+    item->setData(kCopyPathRole, copy_path);
+    lesson_list_->addItem(item);
   }
 }
 
-void LessonsPage::fill() {
-  set_sizes();
-  list_lessons();
-  const bool first = gallery_->count() == 0;
+void LessonsPage::populate() {
+  update_sizes();
+  populate_lesson_list();
+  const bool is_first_call = gallery_->count() == 0;
   const std::vector<std::string> names = library_names();
-  QPixmap empty(2 * kLibraryPicture);
-  empty.setDevicePixelRatio(2);
-  empty.fill(theme_of(palette()).ground);
+  QPixmap placeholder(2 * kThumbnailSize);
+  placeholder.setDevicePixelRatio(2);
+  placeholder.fill(theme_of(palette()).background);
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const LibraryText about = library_text(text(names[i]));
-    if (first) {
-      auto* item = new QListWidgetItem(QIcon(empty), {});
-      item->setData(Qt::UserRole, text(names[i]));
+    const LibraryDescription description = read_library_description(to_qstring(names[i]));
+    if (is_first_call) {
+      auto* item = new QListWidgetItem(QIcon(placeholder), {});
+      item->setData(Qt::UserRole, to_qstring(names[i]));
       item->setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
       gallery_->addItem(item);
     }
-    gallery_->item(static_cast<int>(i))->setText(about.title);
-    gallery_->item(static_cast<int>(i))->setToolTip(text(names[i]));
+    gallery_->item(static_cast<int>(i))->setText(description.title);
+    gallery_->item(static_cast<int>(i))->setToolTip(to_qstring(names[i]));
   }
-  show_about();
+  update_description();
 }
 
-void LessonsPage::draw_next() {
-  if (next_ >= gallery_->count()) {
-    drawing_.stop();
+void LessonsPage::draw_next_thumbnail() {
+  if (next_thumbnail_ >= gallery_->count()) {
+    thumbnail_timer_.stop();
     return;
   }
-  QListWidgetItem* item = gallery_->item(next_++);
+  QListWidgetItem* item = gallery_->item(next_thumbnail_++);
   try {
     const QPixmap picture =
-        library_picture(item->data(Qt::UserRole).toString(), theme_of(palette()));
+        render_library_thumbnail(item->data(Qt::UserRole).toString(), theme_of(palette()));
     QIcon icon(picture);
-    icon.addPixmap(picture, QIcon::Selected);  // else it is tinted
+    icon.addPixmap(picture, QIcon::Selected);  // otherwise Qt tints the selected icon
     item->setIcon(icon);
   } catch (const std::exception&) {
-    // Without a picture it can still be opened, and then says what is wrong.
+    // Leave the placeholder. Opening the topology will report the error.
   }
 }
 
-void LessonsPage::show_about() {
+void LessonsPage::update_description() {
   const QListWidgetItem* item = gallery_->currentItem();
-  open_->setEnabled(item != nullptr);
-  compare_->setEnabled(item != nullptr);
+  open_button_->setEnabled(item != nullptr);
+  compare_button_->setEnabled(item != nullptr);
   if (item == nullptr) {
-    about_->setHtml(tr("<p>Choose a topology to read what it teaches; Enter opens it.</p>"));
+    description_view_->setHtml(
+        tr("<p>Choose a topology to read what it teaches; Enter opens it.</p>"));
     return;
   }
   const QString name = item->data(Qt::UserRole).toString();
-  const LibraryText about = library_text(name);
-  about_->setHtml(QStringLiteral("<p><b>%1</b> (%2)<br/>%3</p>")
-                      .arg(about.title.toHtmlEscaped(), name.toHtmlEscaped(),
-                           about.about.trimmed().toHtmlEscaped().replace("\n", "</p><p>")));
+  const LibraryDescription description = read_library_description(name);
+  description_view_->setHtml(
+      QStringLiteral("<p><b>%1</b> (%2)<br/>%3</p>")
+          .arg(description.title.toHtmlEscaped(), name.toHtmlEscaped(),
+               description.description.trimmed().toHtmlEscaped().replace("\n", "</p><p>")));
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// Lessons and the gallery: a picture of each topology of the library, and what it teaches.
+// The Lessons page: the list of lessons, and a gallery of the library's topologies.
 #pragma once
 
 #include <QLabel>
@@ -7,8 +7,8 @@
 #include <QTextBrowser>
 #include <QTimer>
 
-#include "gui/lessons/shelf.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/lessons/recent_lessons.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/style/theme.hpp"
 
 namespace nines::gui {
@@ -16,40 +16,40 @@ namespace nines::gui {
 class LessonsPage final : public QWidget {
   Q_OBJECT
  public:
-  explicit LessonsPage(LessonShelf shelf);
-  /// A lesson of a teacher stands in the list from now on.
-  void keep(const Lesson& lesson);
+  explicit LessonsPage(RecentLessons recent_lessons);
+  /// Adds a lesson that was opened from a file to the list, also for later sessions.
+  void remember_lesson(const Lesson& lesson);
   QListWidget* gallery() const { return gallery_; }
-  QListWidget* lesson_list() const { return lessons_; }
+  QListWidget* lesson_list() const { return lesson_list_; }
 
  Q_SIGNALS:
-  void open_topology(const QString& name);
-  void compare_topology(const QString& name);
-  void begin_lesson(const QString& path);
-  void file_asked();
+  void open_topology_requested(const QString& name);
+  void compare_topology_requested(const QString& name);
+  void lesson_requested(const QString& path);
+  void open_file_requested();
 
  protected:
   void changeEvent(QEvent* event) override;
   void showEvent(QShowEvent* event) override;
 
  private:
-  void set_sizes();
-  void list_lessons();
-  void fill();
-  void draw_next();
-  void show_about();
+  void update_sizes();
+  void populate_lesson_list();
+  void populate();
+  void draw_next_thumbnail();
+  void update_description();
 
-  LessonShelf shelf_;
-  Texts texts_;
-  QListWidget* lessons_;
+  RecentLessons recent_lessons_;
+  Retranslator retranslator_;
+  QListWidget* lesson_list_;
   QListWidget* gallery_;
   QLabel* lessons_title_;
   QLabel* gallery_title_;
-  QTextBrowser* about_;
-  QPushButton* open_;
-  QPushButton* compare_;
-  QTimer drawing_;
-  int next_ = 0;
+  QTextBrowser* description_view_;
+  QPushButton* open_button_;
+  QPushButton* compare_button_;
+  QTimer thumbnail_timer_;
+  int next_thumbnail_ = 0;
 };
 
 }  // namespace nines::gui

@@ -1,28 +1,28 @@
-// How far a class, or a pupil, has come in a lesson.
+// The state of a lesson in progress: the current step, and the student's answers and grades.
 #pragma once
 
-#include "studies/lesson/marking.hpp"
+#include "studies/lesson/grading.hpp"
 
 namespace nines::gui {
 
 struct LessonProgress {
-  explicit LessonProgress(Lesson of)
-      : lesson(std::move(of)),
+  explicit LessonProgress(Lesson source)
+      : lesson(std::move(source)),
         homework{"", std::vector<Attempt>(lesson.steps.size())},
-        markings(lesson.steps.size()),
+        grades(lesson.steps.size()),
         drafts(lesson.steps.size()) {}
 
   Lesson lesson;
-  /// The first answer to a question counts; of an exercise the first right check, or the last one.
+  /// Keeps each question's first answer and each exercise's first correct (or else last) attempt.
   Homework homework;
-  Markings markings;
-  std::vector<std::string> drafts;  ///< by step: the design as it was left; empty: as given
-  std::size_t step = 0;
-  bool is_kept = true;  ///< no exercise was checked since the last page was saved or handed in
+  StepGrades grades;
+  std::vector<std::string> drafts;  ///< per step: YAML of the edited design; empty if unedited
+  std::size_t step_index = 0;
+  bool is_saved = true;  ///< no attempt recorded since the last save, print or hand-in
 
-  const LessonStep& now() const { return lesson.steps[step]; }
-  Attempt& attempt() { return homework.attempts[step]; }
-  std::optional<Marking>& marking() { return markings[step]; }
+  const LessonStep& current_step() const { return lesson.steps[step_index]; }
+  Attempt& attempt() { return homework.attempts[step_index]; }
+  std::optional<Grade>& grade() { return grades[step_index]; }
 };
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// The question of a plan as a form: what may vary, and what a design must meet.
+// The form on the Plan page: the factors to vary, and the objectives that a design must meet.
 #pragma once
 
 #include <QComboBox>
@@ -6,8 +6,8 @@
 #include <QVBoxLayout>
 
 #include "gui/document/document.hpp"
-#include "gui/editing/question.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/editing/plan_request.hpp"
+#include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
 
@@ -16,9 +16,9 @@ class PlanForm final : public QWidget {
  public:
   explicit PlanForm(Document& document);
 
-  Question question() const;
-  /// Offers what the design has now. Factors that it no longer has go.
-  void follow_design();
+  PlanRequest question() const;
+  /// Offers the variables of the current design, and removes factors that it no longer has.
+  void sync_with_design();
 
  Q_SIGNALS:
   void edited();
@@ -27,25 +27,26 @@ class PlanForm final : public QWidget {
   void changeEvent(QEvent* event) override;
 
  private:
-  struct Row {
-    Variable variable;
+  struct FactorRow {
+    PlanVariable variable;
     QWidget* widget;
-    QLineEdit* values;
+    QLineEdit* values_edit;
   };
-  void add_objective(QVBoxLayout& column, const char* key, const char* example, Words words);
-  void add_factor(const Variable& variable);
-  void remove_factors(const std::function<bool(const Row&)>& goes);
-  void offer();
-  static QString title_of(const Variable& variable);
+  void add_objective(QVBoxLayout& column, const char* key, const char* example,
+                     TranslatableText title_text);
+  void add_factor(const PlanVariable& variable);
+  void remove_factors(const std::function<bool(const FactorRow&)>& should_remove);
+  void update_factor_choices();
+  static QString variable_title(const PlanVariable& variable);
 
   Document& document_;
-  Texts texts_;
-  std::vector<Variable> variables_;
-  std::vector<Row> rows_;
-  std::vector<QLineEdit*> objectives_;  ///< each is called by its key
-  bool is_of_new_design_ = true;
-  QVBoxLayout* factors_;
-  QComboBox* adding_;
+  Retranslator retranslator_;
+  std::vector<PlanVariable> variables_;
+  std::vector<FactorRow> factor_rows_;
+  std::vector<QLineEdit*> objective_edits_;  ///< each has the objective's key as its object name
+  bool needs_reset_ = true;
+  QVBoxLayout* factors_layout_;
+  QComboBox* add_factor_box_;
 };
 
 }  // namespace nines::gui

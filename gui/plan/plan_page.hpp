@@ -1,11 +1,13 @@
-// Plan: the cheapest design that meets the objectives, and the page that defends it.
+// The Plan page: finds the cheapest design that meets the objectives, and shows the evidence.
+//
+// plan_form.hpp is the page's input form; plan_summary.hpp lays out its result.
 #pragma once
 
 #include <QLabel>
 #include <QPushButton>
 
 #include "gui/plan/plan_form.hpp"
-#include "gui/style/poster.hpp"
+#include "gui/style/painted_page.hpp"
 #include "gui/work/task.hpp"
 #include "studies/purchase/purchase.hpp"
 
@@ -17,58 +19,58 @@ class PlanPage final : public QWidget {
   explicit PlanPage(Document& document);
   ~PlanPage() override;
 
-  /// A study file takes the place of the form; empty: the form is back.
+  /// Runs the study file at `path` instead of the form. An empty `path` switches back to the form.
   void use_study(const QString& path);
   void start();
-  bool running() const { return task_.running(); }
-  const Purchase* purchase() const { return purchase_.get(); }
-  const Poster& poster() const { return poster_->poster(); }
+  bool is_running() const { return task_.is_running(); }
+  const PurchaseAnalysis* purchase() const { return purchase_.get(); }
+  const PaintedPage& summary_page() const { return summary_view_->page(); }
 
-  // Both throw std::runtime_error.
+  // Both functions throw std::runtime_error on failure.
   void save_report(const QString& path) const;
   void save_study(const QString& path) const;
 
  Q_SIGNALS:
-  void say(const QString& text);
-  /// One design of the plan is wanted as a drawing.
-  void design_asked(const QString& yaml, const QString& name);
+  void status_message(const QString& text);
+  /// Asks the main window to open one of the plan's designs on the canvas.
+  void open_design_requested(const QString& yaml, const QString& name);
 
  protected:
   void changeEvent(QEvent* event) override;
   void showEvent(QShowEvent* event) override;
 
  private:
-  QWidget* make_side();
-  QLayout* make_bar();
-  /// What makes the study, on any thread.
-  std::function<LoadedStudy()> study_maker() const;
-  void show_progress(PurchaseWork::Stage stage, double share);
-  void show_answer();
-  void list_designs();
-  void draw_design();
-  void save(const QString& title, const QString& file,
-            void (PlanPage::*write)(const QString&) const);
+  QWidget* make_sidebar();
+  QLayout* make_toolbar();
+  /// Returns a function that loads the study from the file or the form; any thread may call it.
+  std::function<LoadedStudy()> make_study_loader() const;
+  void show_progress(PurchaseOptions::Stage stage, double fraction_done);
+  void update_view();
+  void populate_designs();
+  void open_selected_design();
+  void save_with_dialog(const QString& title, const QString& default_name,
+                        void (PlanPage::*write)(const QString&) const);
 
   Document& document_;
-  Texts texts_;
+  Retranslator retranslator_;
   QString study_path_;
-  std::shared_ptr<const LoadedStudy> study_;  ///< of the purchase
-  std::shared_ptr<const Purchase> purchase_;
-  std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>();
-  bool is_old_ = false;  ///< the design or the form has changed since the plan began
-  QString progress_;
-  QString problem_;
+  std::shared_ptr<const LoadedStudy> study_;  ///< the study that produced `purchase_`
+  std::shared_ptr<const PurchaseAnalysis> purchase_;
+  std::shared_ptr<std::atomic<bool>> stop_requested_ = std::make_shared<std::atomic<bool>>();
+  bool is_stale_ = false;  ///< the design or the form has changed since the plan started
+  QString progress_text_;
+  QString error_text_;
 
   PlanForm* form_;
-  PosterView* poster_;
-  QLabel* file_ = nullptr;
-  QComboBox* designs_ = nullptr;
-  QPushButton* start_ = nullptr;
-  QPushButton* open_ = nullptr;
-  QPushButton* keep_ = nullptr;
-  QPushButton* draw_ = nullptr;
-  QPushButton* report_ = nullptr;
-  Task task_;  ///< last: its work ends before anything else goes
+  PaintedPageView* summary_view_;
+  QLabel* file_label_ = nullptr;
+  QComboBox* design_box_ = nullptr;
+  QPushButton* start_button_ = nullptr;
+  QPushButton* open_study_button_ = nullptr;
+  QPushButton* save_study_button_ = nullptr;
+  QPushButton* open_design_button_ = nullptr;
+  QPushButton* report_button_ = nullptr;
+  BackgroundTask task_;  ///< declared last, so that its thread is joined first
 };
 
 }  // namespace nines::gui

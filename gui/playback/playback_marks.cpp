@@ -5,8 +5,8 @@
 
 #include <QCoreApplication>
 
-#include "gui/playback/sentences.hpp"
-#include "gui/style/words.hpp"
+#include "gui/playback/trace_text.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
@@ -15,120 +15,134 @@ struct Marks {
   Q_DECLARE_TR_FUNCTIONS(Marks)
 };
 
-constexpr double kSoon_s = 86400.0;
+constexpr double kPhaseLookahead_s = 86400.0;
 
-Mark::Look look_of(Standing standing) {
-  switch (standing) {
-    case Standing::up:
-      return Mark::Look::plain;
-    case Standing::absent:
-      return Mark::Look::absent;
-    case Standing::degraded:
-    case Standing::waiting:
-    case Standing::restarting:
-      return Mark::Look::warm;
-    case Standing::masked:
-    case Standing::failed:
+Mark::Style mark_style_for(ComponentStatus status) {
+  switch (status) {
+    case ComponentStatus::up:
+      return Mark::Style::normal;
+    case ComponentStatus::absent:
+      return Mark::Style::absent;
+    case ComponentStatus::degraded:
+    case ComponentStatus::dependency_down:
+    case ComponentStatus::restarting:
+      return Mark::Style::warning;
+    case ComponentStatus::host_or_domain_down:
+    case ComponentStatus::failed:
       break;
   }
-  return Mark::Look::down;
+  return Mark::Style::down;
 }
 
-std::vector<Mark> marks_of_components(const Playback& playback, const Playback::View& now) {
+std::vector<Mark> component_marks(const Playback& playback, const Playback::SystemView& view) {
   const Topology& topology = playback.topology();
   std::vector<Mark> marks;
-  for (const Standing standing : now.components) {
+  for (const ComponentStatus status : view.components) {
     marks.push_back(
-        {look_of(standing), standing == Standing::up ? QString() : standing_name(standing)});
+        {mark_style_for(status), status == ComponentStatus::up ? QString() : status_name(status)});
   }
-  for (const auto& [c, work] : topology.worked_on()) {
-    if (now.components[c] == Standing::waiting) marks[c].look = Mark::Look::away;
+  for (const auto& [c, work] : topology.planned_work_by_component()) {
+    if (view.components[c] == ComponentStatus::dependency_down)
+      marks[c].style = Mark::Style::out_of_service;
   }
   const auto& services = playback.system().services;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    const auto asked =
+    const auto declared =
         std::ranges::find(topology.services, services[s].name, &TopologyService::name);
-    if (asked != topology.services.end() && !now.services[s].available)
-      marks[asked->from] = {Mark::Look::down, Marks::tr("no answer")};
+    if (declared != topology.services.end() && !view.services[s].available)
+      marks[declared->client] = {Mark::Style::down, Marks::tr("no answer")};
   }
   return marks;
 }
 
-/// The leader is fed by nobody, and from a leader that does not serve nothing comes.
-Mark mark_of_stream(const std::vector<Playback::Member>& members, const Playback::Member& to) {
-  if (to.active) return {};
-  if (std::ranges::none_of(members, [](const Playback::Member& m) { return m.active && m.serves; }))
-    return {Mark::Look::down, Marks::tr("nothing comes")};
-  if (to.backlog >= 0.5 && to.lag_s == 0)
-    return {Mark::Look::warm, Marks::tr("%1 writes behind").arg(whole(to.backlog))};
-  return {Mark::Look::plain, to.backlog >= 0.5
-                                 ? Marks::tr("%1 writes behind").arg(whole(to.backlog))
-                             : to.lag_s > 0 ? Marks::tr("lag %1").arg(duration(to.lag_s))
-                                            : Marks::tr("in step")};
+/// Returns the mark for the replication stream to `replica`: its lag, or that no primary serves.
+Mark replication_mark(const std::vector<Playback::MemberView>& members,
+                      const Playback::MemberView& replica) {
+  if (replica.is_active) return {};
+  if (std::ranges::none_of(
+          members, [](const Playback::MemberView& m) { return m.is_active && m.is_serving; }))
+    return {Mark::Style::down, Marks::tr("nothing comes")};
+  if (replica.missing_writes >= 0.5 && replica.lag_s == 0)
+    return {Mark::Style::warning,
+            Marks::tr("%1 writes behind").arg(format_count(replica.missing_writes))};
+  return {Mark::Style::normal,
+          replica.missing_writes >= 0.5
+              ? Marks::tr("%1 writes behind").arg(format_count(replica.missing_writes))
+          : replica.lag_s > 0 ? Marks::tr("lag %1").arg(format_duration(replica.lag_s))
+                              : Marks::tr("in step")};
 }
 
 }  // namespace
 
-/// "takeover, 12 s left" on the group that does it.
-Mark PlaybackMarks::mark_of_phase(Playback& playback, const Playback::View& now,
-                                  std::size_t group) {
-  if (now.groups[group].is_split)
-    return {Mark::Look::down, Marks::tr("split brain: two are active")};
-  const std::string& what = now.groups[group].phase;
-  Phase& phase = phases_[group];
-  if (phase.what != what || phase.ends_s.value_or(now.t_s + 1) <= now.t_s)
-    phase = {what, what.empty() ? std::nullopt : playback.phase_ends_s(group, now.t_s + kSoon_s)};
-  // Where nobody is left to notice anything, nothing goes on.
-  if (!phase.ends_s && (what.empty() || what == "detection")) return {};
-  const QString name = QCoreApplication::translate("Story", what.c_str());
-  return {Mark::Look::taking_over,
-          phase.ends_s
-              ? Marks::tr("%1, %2 left").arg(name, duration(std::ceil(*phase.ends_s - now.t_s)))
-              : name};
+/// Returns the mark for a group's current phase, such as "takeover, 12 s left".
+Mark PlaybackMarks::phase_mark(Playback& playback, const Playback::SystemView& view,
+                               std::size_t group) {
+  if (view.groups[group].has_split_brain)
+    return {Mark::Style::down, Marks::tr("split brain: two are active")};
+  const std::string& phase_name = view.groups[group].phase;
+  CachedPhase& phase = phase_cache_[group];
+  if (phase.name != phase_name || phase.end_s.value_or(view.t_s + 1) <= view.t_s)
+    phase = {phase_name, phase_name.empty()
+                             ? std::nullopt
+                             : playback.phase_end_s(group, view.t_s + kPhaseLookahead_s)};
+  // A detection phase with no end means that no member is left to detect the failure: no mark.
+  if (!phase.end_s && (phase_name.empty() || phase_name == "detection")) return {};
+  const QString label = QCoreApplication::translate("Story", phase_name.c_str());
+  return {
+      Mark::Style::failing_over,
+      phase.end_s
+          ? Marks::tr("%1, %2 left").arg(label, format_duration(std::ceil(*phase.end_s - view.t_s)))
+          : label};
 }
 
-void PlaybackMarks::show(Diagram& diagram, Playback& playback, const Playback::View& now) {
+void PlaybackMarks::apply(Diagram& diagram, Playback& playback, const Playback::SystemView& view) {
   const Topology& topology = playback.topology();
-  std::vector<Mark> marks = marks_of_components(playback, now);
-  phases_.resize(topology.groups.size());
+  std::vector<Mark> marks = component_marks(playback, view);
+  phase_cache_.resize(topology.groups.size());
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-    const TopologyGroup& written = topology.groups[g];
+    const TopologyGroup& declared_group = topology.groups[g];
     const CompiledGroup& group = playback.system().groups[g];
-    const Mark phase = mark_of_phase(playback, now, g);
-    diagram.mark(text(written.name), phase);
-    for (std::size_t m = 0; m < written.members.size(); ++m) {
-      const Ref ref = written.members[m];
-      if (ref.group || written.shard) continue;  // a member of shards has many roles
-      const Playback::Member& member = now.groups[g].members[m];
+    const Mark phase = phase_mark(playback, view, g);
+    diagram.set_mark(to_qstring(declared_group.name), phase);
+    for (std::size_t m = 0; m < declared_group.members.size(); ++m) {
+      const EntityRef ref = declared_group.members[m];
+      // a member of a sharded group has many roles
+      if (ref.is_group || declared_group.shard) continue;
+      const Playback::MemberView& member = view.groups[g].members[m];
       Mark& mark = marks[ref.index];
-      if (now.components[ref.index] == Standing::up && group.members[m].active != kNone<CellId>) {
-        if (group.roles.places > 0)
-          mark.caption = member.active ? Marks::tr("active") : Marks::tr("standby");
-        if (group.roles.places == 0 && !member.active)
-          mark = {Mark::Look::away, Marks::tr("out of view")};
-        if (now.groups[g].is_split && member.active) mark.look = Mark::Look::warm;
-        if (now.groups[g].phase == "takeover" && !member.active)
-          mark.look = Mark::Look::taking_over;
+      if (view.components[ref.index] == ComponentStatus::up &&
+          group.members[m].active != kNone<CellId>) {
+        if (group.roles.active_count > 0)
+          mark.caption = member.is_active ? Marks::tr("active") : Marks::tr("standby");
+        if (group.roles.active_count == 0 && !member.is_active)
+          mark = {Mark::Style::out_of_service, Marks::tr("out of view")};
+        if (view.groups[g].has_split_brain && member.is_active) mark.style = Mark::Style::warning;
+        if (view.groups[g].phase == "takeover" && !member.is_active)
+          mark.style = Mark::Style::failing_over;
       }
-      if (!member.follows || m == 0) continue;
-      const Mark stream = mark_of_stream(now.groups[g].members, member);
-      diagram.mark(text(implied_stream(written.name, topology.components[ref.index].name)), stream);
-      const CompiledComponent* const own = group.members[m].feed.stream;
-      if (own == nullptr || own->id == kNone<ComponentId>) continue;
+      if (!member.is_replica || m == 0) continue;
+      const Mark stream_mark = replication_mark(view.groups[g].members, member);
+      diagram.set_mark(
+          to_qstring(implied_stream_name(declared_group.name, topology.components[ref.index].name)),
+          stream_mark);
+      const CompiledComponent* const stream_component = group.members[m].feed.stream;
+      if (stream_component == nullptr || stream_component->id == kNone<ComponentId>) continue;
       const auto c = static_cast<std::size_t>(
-          std::ranges::find(topology.components, own->name, &TopologyComponent::name) -
+          std::ranges::find(topology.components, stream_component->name, &TopologyComponent::name) -
           topology.components.begin());
-      if (c < marks.size() && now.components[c] == Standing::up) marks[c] = stream;
+      if (c < marks.size() && view.components[c] == ComponentStatus::up) marks[c] = stream_mark;
     }
   }
-  const double most = now.traffic_per_s.empty() ? 0.0 : std::ranges::max(now.traffic_per_s);
+  const double max_rate_per_s =
+      view.traffic_per_s.empty() ? 0.0 : std::ranges::max(view.traffic_per_s);
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const QString name = text(topology.components[c].name);
-    diagram.mark(name, marks[c]);
-    if (topology.components[c].between.size() != 2) continue;
-    const double rate = now.traffic_per_s[c];
-    diagram.set_traffic(name, most > 0 ? rate / most : 0.0,
-                        rate > 0 ? Marks::tr("%1/s").arg(number(rate)) : QString());
+    const QString label = to_qstring(topology.components[c].name);
+    diagram.set_mark(label, marks[c]);
+    if (topology.components[c].link_ends.size() != 2) continue;
+    const double rate_per_s = view.traffic_per_s[c];
+    diagram.set_traffic(
+        label, max_rate_per_s > 0 ? rate_per_s / max_rate_per_s : 0.0,
+        rate_per_s > 0 ? Marks::tr("%1/s").arg(format_number(rate_per_s)) : QString());
   }
 }
 

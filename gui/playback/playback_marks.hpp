@@ -1,5 +1,4 @@
-// One instant of a playback on the drawing: states, roles, lags, traffic, and what groups are
-// doing.
+// Marks the diagram with a playback's current statuses, roles, replication lag, traffic and phases.
 #pragma once
 
 #include "gui/diagram/diagram.hpp"
@@ -9,19 +8,19 @@ namespace nines::gui {
 
 class PlaybackMarks {
  public:
-  void show(Diagram& diagram, Playback& playback, const Playback::View& now);
-  /// The future is another.
-  void forget_phases() { phases_.clear(); }
+  void apply(Diagram& diagram, Playback& playback, const Playback::SystemView& view);
+  /// Call this when the run's future changes, for example after an injected failure.
+  void clear_phase_cache() { phase_cache_.clear(); }
 
  private:
-  /// What a group is doing about a failure, and until when, if that is soon.
-  struct Phase {
-    std::string what;
-    std::optional<double> ends_s;
+  /// A group's current phase (such as failover), and its end time if that is within a day.
+  struct CachedPhase {
+    std::string name;
+    std::optional<double> end_s;
   };
-  Mark mark_of_phase(Playback& playback, const Playback::View& now, std::size_t group);
+  Mark phase_mark(Playback& playback, const Playback::SystemView& view, std::size_t group);
 
-  std::vector<Phase> phases_;  ///< by group
+  std::vector<CachedPhase> phase_cache_;  ///< indexed by group
 };
 
 }  // namespace nines::gui

@@ -11,570 +11,584 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/editing/separate.hpp"
-#include "gui/playback/sentences.hpp"
+#include "gui/editing/network_cuts.hpp"
+#include "gui/playback/trace_text.hpp"
 #include "gui/style/flow_layout.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
 #include "gui/style/phrases.hpp"
-#include "gui/style/words.hpp"
 
 namespace nines::gui {
 namespace {
 
 constexpr int kFrame_ms = 33;
 constexpr int kFrameBudget_ms = 20;
-constexpr int kMostLines = 2000;
+constexpr int kMaxEventRows = 2000;
 constexpr double kHorizon_s = 10 * kYear_s;
-constexpr double kSlowest_per_s = 1.0;
-constexpr double kFastest_per_s = kYear_s;
-// What follows a failure: each step is seen for so long.
-constexpr double kShortestBeat_s = 1.2;
-constexpr double kLongestBeat_s = 4.0;
+constexpr double kMinSpeed = 1.0;
+constexpr double kMaxSpeed = kYear_s;
+// Limits on the wall-clock time for which each segment of a scenario is played.
+constexpr double kMinSegmentTime_s = 1.2;
+constexpr double kMaxSegmentTime_s = 4.0;
 
 }  // namespace
 
 PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
                              QWidget* parent)
     : QWidget(parent), document_(document), scene_(scene), view_(view) {
-  begin_ = new QPushButton;
-  begin_->setCheckable(true);
-  begin_->setObjectName("begin");
-  play_ = new QToolButton;
-  play_->setObjectName("play");
-  back_ = new QToolButton;
-  back_->setObjectName("back");
-  step_ = new QToolButton;
-  step_->setObjectName("step");
-  speed_ = new QSlider(Qt::Horizontal);
-  speed_->setRange(0, 1000);
-  speed_->setValue(620);
-  speed_->setMaximumWidth(150);
-  speed_text_ = new QLabel;
-  speed_text_->setMinimumWidth(104);
-  skip_ = new QCheckBox;
-  skip_->setChecked(true);
-  run_ = new QSpinBox;
-  run_->setRange(0, 999'999'999);
-  outage_ = new QPushButton;
-  clock_ = new QLabel;
+  begin_button_ = new QPushButton;
+  begin_button_->setCheckable(true);
+  begin_button_->setObjectName("begin");
+  play_button_ = new QToolButton;
+  play_button_->setObjectName("play");
+  back_button_ = new QToolButton;
+  back_button_->setObjectName("back");
+  step_button_ = new QToolButton;
+  step_button_->setObjectName("step");
+  speed_slider_ = new QSlider(Qt::Horizontal);
+  speed_slider_->setRange(0, 1000);
+  speed_slider_->setValue(620);
+  speed_slider_->setMaximumWidth(150);
+  speed_label_ = new QLabel;
+  speed_label_->setMinimumWidth(104);
+  skip_quiet_box_ = new QCheckBox;
+  skip_quiet_box_->setChecked(true);
+  run_box_ = new QSpinBox;
+  run_box_->setRange(0, 999'999'999);
+  find_outage_button_ = new QPushButton;
+  clock_label_ = new QLabel;
   QFont font;
   font.setBold(true);
-  clock_->setFont(font);
-  state_ = new QLabel;
-  state_->setTextFormat(Qt::RichText);
-  state_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-  state_->setWordWrap(true);
+  clock_label_->setFont(font);
+  status_label_ = new QLabel;
+  status_label_->setTextFormat(Qt::RichText);
+  status_label_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  status_label_->setWordWrap(true);
   timeline_ = new Timeline;
-  events_ = new QListWidget;
-  events_->setObjectName("events");
-  events_->setFrameShape(QFrame::NoFrame);
-  events_->setTextElideMode(Qt::ElideNone);
+  event_list_ = new QListWidget;
+  event_list_->setObjectName("events");
+  event_list_->setFrameShape(QFrame::NoFrame);
+  event_list_->setTextElideMode(Qt::ElideNone);
 
   run_label_ = new QLabel;
-  run_label_->setBuddy(run_);
-  auto* bar = new FlowLayout;
+  run_label_->setBuddy(run_box_);
+  auto* toolbar = new FlowLayout;
   for (QWidget* widget : std::initializer_list<QWidget*>{
-           begin_, run_label_, run_, outage_, back_, play_, step_, speed_, speed_text_, skip_}) {
-    bar->addWidget(widget);
+           begin_button_, run_label_, run_box_, find_outage_button_, back_button_, play_button_,
+           step_button_, speed_slider_, speed_label_, skip_quiet_box_}) {
+    toolbar->addWidget(widget);
   }
-  bar->addWidget(clock_);
-  auto* split = new QSplitter(Qt::Horizontal);
-  split->addWidget(timeline_);
-  split->addWidget(events_);
-  split->setMinimumHeight(1);  // the controls come first
-  split->setStretchFactor(0, 1);
-  split->setStretchFactor(1, 1);
-  split->setSizes({400, 400});
+  toolbar->addWidget(clock_label_);
+  auto* splitter = new QSplitter(Qt::Horizontal);
+  splitter->addWidget(timeline_);
+  splitter->addWidget(event_list_);
+  splitter->setMinimumHeight(1);  // shrink this before the controls
+  splitter->setStretchFactor(0, 1);
+  splitter->setStretchFactor(1, 1);
+  splitter->setSizes({400, 400});
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(2 * kSpace, kSpace, kSpace, 0);
+  layout->setContentsMargins(2 * kSpacing, kSpacing, kSpacing, 0);
   layout->setSpacing(4);
-  layout->addLayout(bar);
-  layout->addWidget(state_);
-  layout->addWidget(split, 1);
+  layout->addLayout(toolbar);
+  layout->addWidget(status_label_);
+  layout->addWidget(splitter, 1);
 
-  texts_.set([this] {
-    begin_->setText(active() ? tr("End playback") : tr("Begin playback"));
-    outage_->setText(tr("Find an outage"));
-    outage_->setToolTip(tr("The next run in which a service goes down"));
+  retranslator_.add([this] {
+    begin_button_->setText(is_active() ? tr("End playback") : tr("Begin playback"));
+    find_outage_button_->setText(tr("Find an outage"));
+    find_outage_button_->setToolTip(tr("The next run in which a service goes down"));
     run_label_->setText(tr("run"));
-    run_->setAccessibleName(tr("Number of the run"));
-    skip_->setText(tr("skip quiet times"));
-    play_->setToolTip(tr("Play or pause (F10)"));
-    play_->setAccessibleName(tr("Play or pause"));
-    back_->setToolTip(tr("Back by one event (,)"));
-    back_->setAccessibleName(tr("Back by one event"));
-    step_->setToolTip(tr("On to the next event (.)"));
-    step_->setAccessibleName(tr("On to the next event"));
-    speed_->setAccessibleName(tr("Speed"));
+    run_box_->setAccessibleName(tr("Number of the run"));
+    skip_quiet_box_->setText(tr("skip quiet times"));
+    play_button_->setToolTip(tr("Play or pause (F10)"));
+    play_button_->setAccessibleName(tr("Play or pause"));
+    back_button_->setToolTip(tr("Back by one event (,)"));
+    back_button_->setAccessibleName(tr("Back by one event"));
+    step_button_->setToolTip(tr("On to the next event (.)"));
+    step_button_->setAccessibleName(tr("On to the next event"));
+    speed_slider_->setAccessibleName(tr("Speed"));
     timeline_->setAccessibleName(tr("Timeline"));
-    events_->setAccessibleName(tr("What happened"));
-    show_speed(speed());
-    shown_lines_ = 0;
-    events_->clear();
-    show_now();
+    event_list_->setAccessibleName(tr("What happened"));
+    update_speed_label(speed());
+    next_trace_line_ = 0;
+    event_list_->clear();
+    update_view();
   });
 
-  connect(begin_, &QPushButton::clicked, this, [this] { active() ? end() : void(begin()); });
-  connect(play_, &QToolButton::clicked, this, [this] { playing() ? pause() : play(); });
-  connect(step_, &QToolButton::clicked, this, &PlaybackPanel::step);
-  connect(back_, &QToolButton::clicked, this, &PlaybackPanel::back);
-  connect(outage_, &QPushButton::clicked, this, &PlaybackPanel::find_outage);
-  connect(speed_, &QSlider::valueChanged, this, [this] {
-    show_speed(speed());
-    end_beats();
+  connect(begin_button_, &QPushButton::clicked, this,
+          [this] { is_active() ? end_playback() : void(begin_playback()); });
+  connect(play_button_, &QToolButton::clicked, this, [this] { is_playing() ? pause() : play(); });
+  connect(step_button_, &QToolButton::clicked, this, &PlaybackPanel::step_forward);
+  connect(back_button_, &QToolButton::clicked, this, &PlaybackPanel::step_back);
+  connect(find_outage_button_, &QPushButton::clicked, this, &PlaybackPanel::find_outage);
+  connect(speed_slider_, &QSlider::valueChanged, this, [this] {
+    update_speed_label(speed());
+    end_scenario();
   });
-  connect(skip_, &QCheckBox::toggled, this, &PlaybackPanel::end_beats);
-  connect(run_, &QSpinBox::valueChanged, this, [this] {
-    if (active()) begin();
+  connect(skip_quiet_box_, &QCheckBox::toggled, this, &PlaybackPanel::end_scenario);
+  connect(run_box_, &QSpinBox::valueChanged, this, [this] {
+    if (is_active()) begin_playback();
   });
-  connect(timeline_, &Timeline::seek, this, &PlaybackPanel::seek);
-  connect(events_, &QListWidget::itemActivated, this,
+  connect(timeline_, &Timeline::seek_requested, this, &PlaybackPanel::seek);
+  connect(event_list_, &QListWidget::itemActivated, this,
           [this](QListWidgetItem* item) { seek(item->data(Qt::UserRole).toDouble()); });
-  connect(&seeker_, &Task::failed, this, &PlaybackPanel::say);
-  show_icons();
-  frames_.setInterval(kFrame_ms);
-  connect(&frames_, &QTimer::timeout, this, &PlaybackPanel::frame);
+  connect(&outage_search_, &BackgroundTask::failed, this, &PlaybackPanel::status_message);
+  update_icons();
+  frame_timer_.setInterval(kFrame_ms);
+  connect(&frame_timer_, &QTimer::timeout, this, &PlaybackPanel::on_frame);
   connect(&document_, &Document::changed, this, [this] {
-    seeker_.cancel();
-    if (active()) end();
+    outage_search_.cancel();
+    if (is_active()) end_playback();
   });
-  connect(&scene_, &CanvasScene::drawn_anew, this, [this] { show_marks(); });
+  connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks_and_status(); });
 }
 
 void PlaybackPanel::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
       event->type() == QEvent::FontChange) {
-    show_icons();
-    shown_lines_ = 0;
-    events_->clear();
-    show_now();
+    update_icons();
+    next_trace_line_ = 0;
+    event_list_->clear();
+    update_view();
   }
   QWidget::changeEvent(event);
 }
 
-void PlaybackPanel::show_icons() {
+void PlaybackPanel::update_icons() {
   const Theme theme = theme_of(palette());
-  back_->setIcon(icon("back", theme));
-  step_->setIcon(icon("step", theme));
-  play_->setIcon(icon(playing() ? "pause" : "run", theme));
+  back_button_->setIcon(themed_icon("back", theme));
+  step_button_->setIcon(themed_icon("step", theme));
+  play_button_->setIcon(themed_icon(is_playing() ? "pause" : "run", theme));
 }
 
-bool PlaybackPanel::begin() {
+bool PlaybackPanel::begin_playback() {
   if (!document_.topology()) {
-    begin_->setChecked(false);
-    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    begin_button_->setChecked(false);
+    Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return false;
   }
   pause();
   topology_ = document_.topology();
   try {
-    playback_ = std::make_unique<Playback>(*topology_, 1, static_cast<std::uint32_t>(run_->value()),
-                                           kHorizon_s);
+    playback_ = std::make_unique<Playback>(
+        *topology_, 1, static_cast<std::uint32_t>(run_box_->value()), kHorizon_s);
   } catch (const std::exception& error) {
-    begin_->setChecked(false);
-    Q_EMIT say(told(error.what()));
+    begin_button_->setChecked(false);
+    Q_EMIT status_message(translate_message(error.what()));
     return false;
   }
-  shown_lines_ = 0;
-  marks_.forget_phases();
-  events_->clear();
-  timeline_->show_playback(playback_.get());
-  begin_->setChecked(true);
-  begin_->setText(tr("End playback"));
+  next_trace_line_ = 0;
+  marks_.clear_phase_cache();
+  event_list_->clear();
+  timeline_->set_playback(playback_.get());
+  begin_button_->setChecked(true);
+  begin_button_->setText(tr("End playback"));
   view_.set_read_only(true);
-  show_now();
+  update_view();
   Q_EMIT active_changed(true);
   return true;
 }
 
-void PlaybackPanel::end() {
+void PlaybackPanel::end_playback() {
   pause();
-  timeline_->show_playback(nullptr);
+  timeline_->set_playback(nullptr);
   playback_.reset();
-  events_->clear();
-  shown_lines_ = 0;
-  begin_->setChecked(false);
-  begin_->setText(tr("Begin playback"));
+  event_list_->clear();
+  next_trace_line_ = 0;
+  begin_button_->setChecked(false);
+  begin_button_->setText(tr("Begin playback"));
   view_.set_read_only(false);
   scene_.clear_marks();
-  show_now();
+  update_view();
   Q_EMIT active_changed(false);
 }
 
 double PlaybackPanel::speed() const {
-  return kSlowest_per_s * std::pow(kFastest_per_s / kSlowest_per_s, speed_->value() / 1000.0);
+  return kMinSpeed * std::pow(kMaxSpeed / kMinSpeed, speed_slider_->value() / 1000.0);
 }
 
-void PlaybackPanel::set_speed(double per_s) {
-  speed_->setValue(static_cast<int>(std::lround(1000.0 * std::log(per_s / kSlowest_per_s) /
-                                                std::log(kFastest_per_s / kSlowest_per_s))));
+void PlaybackPanel::set_speed(double speed) {
+  speed_slider_->setValue(static_cast<int>(
+      std::lround(1000.0 * std::log(speed / kMinSpeed) / std::log(kMaxSpeed / kMinSpeed))));
 }
 
 void PlaybackPanel::play() {
-  if (!active() && !begin()) return;
-  since_.start();
-  frames_.start();
-  play_->setIcon(icon("pause", theme_of(palette())));
+  if (!is_active() && !begin_playback()) return;
+  stopwatch_.start();
+  frame_timer_.start();
+  play_button_->setIcon(themed_icon("pause", theme_of(palette())));
 }
 
 void PlaybackPanel::pause() {
-  frames_.stop();
-  play_->setIcon(icon("run", theme_of(palette())));
-  end_beats();
+  frame_timer_.stop();
+  play_button_->setIcon(themed_icon("run", theme_of(palette())));
+  end_scenario();
 }
 
-/// Ends when the user takes a control: from then on the user decides.
-void PlaybackPanel::end_beats() {
-  if (!beat_) return;
-  beat_.reset();
-  show_speed(speed());
-  Q_EMIT watched();
+/// Ends the automatic pacing of `play_scenario`, for example when the user operates a control.
+void PlaybackPanel::end_scenario() {
+  if (!segment_) return;
+  segment_.reset();
+  update_speed_label(speed());
+  Q_EMIT scenario_finished();
 }
 
-void PlaybackPanel::show_speed(double per_s) {
-  speed_text_->setText(tr("%1 a second").arg(duration(per_s)));
+void PlaybackPanel::update_speed_label(double speed) {
+  speed_label_->setText(tr("%1 a second").arg(format_duration(speed)));
 }
 
-void PlaybackPanel::frame() {
-  beat_ ? show_beat() : play_on();
-  show_now();
+void PlaybackPanel::on_frame() {
+  segment_ ? advance_segment() : advance_at_speed();
+  update_view();
   if (playback_->now_s() >= playback_->horizon_s()) pause();
 }
 
-void PlaybackPanel::play_on() {
-  const double passed = 1e-3 * static_cast<double>(since_.restart()) * speed();
-  QElapsedTimer budget;
-  budget.start();
-  double to_s = playback_->now_s() + std::min(passed, speed());
-  if (skip_->isChecked() && playback_->next_s() - playback_->now_s() > speed()) {
-    // Nothing for more than a second of the one who looks: on to the next.
-    to_s = playback_->next_s();
+void PlaybackPanel::advance_at_speed() {
+  const double elapsed_s = 1e-3 * static_cast<double>(stopwatch_.restart()) * speed();
+  QElapsedTimer frame_stopwatch;
+  frame_stopwatch.start();
+  double to_s = playback_->now_s() + std::min(elapsed_s, speed());
+  if (skip_quiet_box_->isChecked() && playback_->next_event_s() - playback_->now_s() > speed()) {
+    // Nothing would happen for over a second of wall-clock time, so skip to the next event.
+    to_s = playback_->next_event_s();
   }
-  while (playback_->next_s() <= to_s && playback_->next_s() < playback_->horizon_s() &&
-         budget.elapsed() < kFrameBudget_ms) {
+  while (playback_->next_event_s() <= to_s && playback_->next_event_s() < playback_->horizon_s() &&
+         frame_stopwatch.elapsed() < kFrameBudget_ms) {
     playback_->step();
   }
-  if (playback_->next_s() > to_s || playback_->next_s() >= playback_->horizon_s()) {
+  if (playback_->next_event_s() > to_s || playback_->next_event_s() >= playback_->horizon_s()) {
     playback_->seek(to_s);
   }
 }
 
-void PlaybackPanel::watch(const std::function<void(Playback&)>& fail) {
-  end();
-  run_->setValue(0);
-  if (!begin()) return;
-  fail(*playback_);
-  slow_down();
-  show_now();
-  beat_ = Beat{};
-  if (next_beat()) {
+void PlaybackPanel::play_scenario(const std::function<void(Playback&)>& inject_failures) {
+  end_playback();
+  run_box_->setValue(0);
+  if (!begin_playback()) return;
+  inject_failures(*playback_);
+  switch_to_real_time();
+  update_view();
+  segment_ = ScenarioSegment{};
+  if (start_next_segment()) {
     play();
   } else {
     pause();
   }
 }
 
-/// False: nothing more follows.
-bool PlaybackPanel::next_beat() {
+/// Starts the segment up to the next notable event. Returns false if there is none.
+bool PlaybackPanel::start_next_segment() {
   const double from_s = playback_->now_s();
-  const std::optional<double> to_s = playback_->next_told_s(from_s + Playback::kFollows_s);
+  const std::optional<double> to_s = playback_->next_notable_s(from_s + Playback::kQuietPeriod_s);
   if (!to_s) return false;
-  const double lasts_s = std::clamp(*to_s - from_s, kShortestBeat_s, kLongestBeat_s);
-  beat_ = {from_s, *to_s, lasts_s};
-  show_speed((*to_s - from_s) / lasts_s);
-  since_.start();
+  const double wall_time_s = std::clamp(*to_s - from_s, kMinSegmentTime_s, kMaxSegmentTime_s);
+  segment_ = {from_s, *to_s, wall_time_s};
+  update_speed_label((*to_s - from_s) / wall_time_s);
+  stopwatch_.start();
   return true;
 }
 
-void PlaybackPanel::show_beat() {
-  const Beat beat = *beat_;
-  const double part = 1e-3 * static_cast<double>(since_.elapsed()) / beat.lasts_s;
-  playback_->seek(part < 1 ? beat.from_s + part * (beat.to_s - beat.from_s) : beat.to_s);
-  if (part >= 1 && !next_beat()) pause();
+void PlaybackPanel::advance_segment() {
+  const ScenarioSegment segment = *segment_;
+  const double fraction = 1e-3 * static_cast<double>(stopwatch_.elapsed()) / segment.wall_time_s;
+  playback_->seek(fraction < 1 ? segment.from_s + fraction * (segment.to_s - segment.from_s)
+                               : segment.to_s);
+  if (fraction >= 1 && !start_next_segment()) pause();
 }
 
-void PlaybackPanel::show_controls(bool all) {
+void PlaybackPanel::set_advanced_controls_visible(bool visible) {
   for (QWidget* widget :
-       std::initializer_list<QWidget*>{begin_, run_label_, run_, outage_, speed_, skip_}) {
-    widget->setVisible(all);
+       std::initializer_list<QWidget*>{begin_button_, run_label_, run_box_, find_outage_button_,
+                                       speed_slider_, skip_quiet_box_}) {
+    widget->setVisible(visible);
   }
 }
 
-void PlaybackPanel::step() {
-  if (!active() && !begin()) return;
+void PlaybackPanel::step_forward() {
+  if (!is_active() && !begin_playback()) return;
   pause();
-  playback_->step_told();
-  show_now();
+  playback_->step_to_notable();
+  update_view();
 }
 
-void PlaybackPanel::back() {
-  if (!active()) return;
+void PlaybackPanel::step_back() {
+  if (!is_active()) return;
   pause();
-  playback_->back_told();
-  show_now();
+  playback_->step_back_to_notable();
+  update_view();
 }
 
 void PlaybackPanel::seek(double t_s) {
-  if (!active()) return;
-  end_beats();
+  if (!is_active()) return;
+  end_scenario();
   playback_->seek(t_s);
-  show_now();
+  update_view();
 }
 
-std::optional<std::size_t> PlaybackPanel::component(const QString& name) const {
-  if (!active()) return std::nullopt;
+std::optional<std::size_t> PlaybackPanel::find_component(const QString& name) const {
+  if (!is_active()) return std::nullopt;
   const auto& components = playback_->topology().components;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    if (text(components[c].name) == name) return c;
+    if (to_qstring(components[c].name) == name) return c;
   }
   return std::nullopt;
 }
 
-/// Who fails something by hand wants to see what follows, not the next failure months later.
-void PlaybackPanel::slow_down() {
-  skip_->setChecked(false);
-  set_speed(kSlowest_per_s);
-  marks_.forget_phases();  // the future is another
-  timeline_->look_from(playback_->now_s() - 1.0);
+/// Switches to real time after an injected failure, so that the user can follow its effects.
+void PlaybackPanel::switch_to_real_time() {
+  skip_quiet_box_->setChecked(false);
+  set_speed(kMinSpeed);
+  marks_.clear_phase_cache();  // the injected failure changes the future
+  timeline_->set_view_start(playback_->now_s() - 1.0);
 }
 
-void PlaybackPanel::fail(const QString& name) {
-  const auto c = component(name);
-  if (!c || !playback_->fails_by_hand(*c)) {
-    Q_EMIT say(tr("%1 cannot be made to fail.").arg(name));
+void PlaybackPanel::inject_failure(const QString& name) {
+  const auto c = find_component(name);
+  if (!c || !playback_->fail_component(*c)) {
+    Q_EMIT status_message(tr("%1 cannot be made to fail.").arg(name));
     return;
   }
-  slow_down();
-  show_now();
+  switch_to_real_time();
+  update_view();
   if (const ComponentItem* const item = scene_.component(name)) view_.ensureVisible(item, 8, 8);
 }
 
-void PlaybackPanel::fail(const QString& name, std::size_t mode) {
-  const auto c = component(name);
-  if (!c || !playback_->fail(*c, mode)) return;
-  slow_down();
-  show_now();
+void PlaybackPanel::inject_failure(const QString& name, std::size_t mode) {
+  const auto c = find_component(name);
+  if (!c || !playback_->inject_failure(*c, mode)) return;
+  switch_to_real_time();
+  update_view();
 }
 
-void PlaybackPanel::mend(const QString& name) {
-  const auto c = component(name);
+void PlaybackPanel::repair(const QString& name) {
+  const auto c = find_component(name);
   if (!c) return;
-  if (!playback_->mend_all(*c)) {
-    Q_EMIT say(tr("%1 waits for a crew, or has not failed.").arg(name));
+  if (!playback_->repair_component(*c)) {
+    Q_EMIT status_message(tr("%1 waits for a crew, or has not failed.").arg(name));
   }
-  marks_.forget_phases();
-  show_now();
+  marks_.clear_phase_cache();
+  update_view();
 }
 
-void PlaybackPanel::part(const QString& domain, const QString& from) {
-  const auto a = component(domain);
-  const auto b = component(from);
+void PlaybackPanel::partition(const QString& domain, const QString& other_domain) {
+  const auto a = find_component(domain);
+  const auto b = find_component(other_domain);
   if (!a) return;
   const std::vector<std::size_t> links =
-      b ? links_between(playback_->topology(), *a, *b) : links_out_of(playback_->topology(), *a);
+      b ? min_cut_links(playback_->topology(), *a, *b) : boundary_links(playback_->topology(), *a);
   if (links.empty()) {
-    Q_EMIT say(tr("There is no link to cut."));
+    Q_EMIT status_message(tr("There is no link to cut."));
     return;
   }
-  for (const std::size_t link : links) playback_->fails_by_hand(link);
-  slow_down();
-  show_now();
+  for (const std::size_t link : links) playback_->fail_component(link);
+  switch_to_real_time();
+  update_view();
 }
 
-QMenu* PlaybackPanel::menu_for(const QString& name) {
+QMenu* PlaybackPanel::make_context_menu(const QString& name) {
   auto* menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
-  const auto c = component(name);
+  const auto c = find_component(name);
   if (!c) return menu;
-  const CompiledComponent& of = playback_->system().components[*c];
+  const CompiledComponent& compiled = playback_->system().components[*c];
   const Topology& topology = playback_->topology();
-  const bool is_link = topology.components[*c].is(Part::link);
-  const bool is_domain = topology.components[*c].is(Part::domain);
-  for (std::size_t m = 0; m < of.modes.size(); ++m) {
-    const bool by_hand = m + 1 == of.modes.size();
-    const QString what = by_hand ? is_link ? tr("Cut it, until it is repaired by hand")
-                                           : tr("Fail it, until it is repaired by hand")
-                                 : tr("Fail: %1").arg(text(of.modes[m].name));
-    menu->addAction(what, this, [this, name, m] { fail(name, m); })
-        ->setEnabled(playback_->state().failed[static_cast<std::size_t>(of.modes[m].id)] == 0);
+  const bool is_link = topology.components[*c].has_network_role(NetworkRole::link);
+  const bool is_domain = topology.components[*c].has_network_role(NetworkRole::domain);
+  for (std::size_t m = 0; m < compiled.modes.size(); ++m) {
+    const bool is_manual_mode = m + 1 == compiled.modes.size();
+    const QString label = is_manual_mode ? is_link ? tr("Cut it, until it is repaired by hand")
+                                                   : tr("Fail it, until it is repaired by hand")
+                                         : tr("Fail: %1").arg(to_qstring(compiled.modes[m].name));
+    menu->addAction(label, this, [this, name, m] { inject_failure(name, m); })
+        ->setEnabled(
+            playback_->state().mode_failed[static_cast<std::size_t>(compiled.modes[m].id)] == 0);
   }
-  if (!of.modes.empty()) {
+  if (!compiled.modes.empty()) {
     menu->addSeparator();
-    menu->addAction(tr("Repair it now"), this, [this, name] { mend(name); });
+    menu->addAction(tr("Repair it now"), this, [this, name] { repair(name); });
   }
-  // A table leaves out the lines of some links.
+  // The table layout does not draw every link, so offer this component's links in the menu.
   for (const TopologyComponent& link : topology.components) {
-    constexpr qsizetype kMostEntries = 16;
-    if (!scene_.is_table() || !contains(link.between, *c) || menu->actions().size() >= kMostEntries)
+    constexpr qsizetype kMaxMenuActions = 16;
+    if (!scene_.is_table_layout() || !contains(link.link_ends, *c) ||
+        menu->actions().size() >= kMaxMenuActions)
       continue;
     const QString other =
-        text(topology.components[link.between[link.between[0] == *c ? 1 : 0]].name);
+        to_qstring(topology.components[link.link_ends[link.link_ends[0] == *c ? 1 : 0]].name);
     menu->addAction(tr("Cut the link to %1").arg(other), this,
-                    [this, cut = text(link.name)] { fail(cut); });
+                    [this, link_name = to_qstring(link.name)] { inject_failure(link_name); });
   }
-  if (is_domain && !links_out_of(topology, *c).empty()) {
+  if (is_domain && !boundary_links(topology, *c).empty()) {
     menu->addSeparator();
-    menu->addAction(tr("Cut off: all links that leave it"), this, [this, name] { part(name, {}); });
+    menu->addAction(tr("Cut off: all links that leave it"), this,
+                    [this, name] { partition(name, {}); });
     for (std::size_t d = 0; d < topology.components.size(); ++d) {
       const std::string& other = topology.components[d].name;
-      if (!topology.components[d].is(Part::domain) || links_between(topology, *c, d).empty()) {
+      if (!topology.components[d].has_network_role(NetworkRole::domain) ||
+          min_cut_links(topology, *c, d).empty()) {
         continue;
       }
-      menu->addAction(with_particles(tr("Partition from %1").arg(plain_name(other))), this,
-                      [this, name, to = text(other)] { part(name, to); });
+      menu->addAction(
+          resolve_particles(tr("Partition from %1").arg(display_name(other))), this,
+          [this, name, other_domain = to_qstring(other)] { partition(name, other_domain); });
     }
   }
   return menu;
 }
 
-/// Looks for it on a thread of its own, as `nines trace --with-outage` does.
+/// Searches in the background for the next run with an outage, like `nines trace --with-outage`.
 void PlaybackPanel::find_outage() {
   if (!document_.topology()) {
-    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
-  const auto first = static_cast<std::uint32_t>(run_->value()) + (active() ? 1 : 0);
-  Q_EMIT say(tr("Looking for an outage…"));
-  seeker_.start([this, first, topology = document_.topology()](const std::atomic<bool>& cancelled) {
-    const System& system = topology->system();
-    const auto run = run_with_outage(system, 1, first, kYear_s, 100'000, cancelled);
-    return Task::Done([this, run] {
-      if (!run) {
-        Q_EMIT say(tr("A hundred thousand years have no outage."));
-        return;
-      }
-      {
-        const QSignalBlocker quiet(run_);
-        run_->setValue(static_cast<int>(*run));
-      }
-      if (!begin()) return;
-      // To where it begins.
-      const auto down = [this] {
-        const auto& changes = playback_->changes();
-        return !changes.empty() && changes.back().of_service;
-      };
-      while (!down() && playback_->now_s() < kYear_s && playback_->step()) {
-      }
-      if (!down()) return;
-      Q_EMIT say(
-          tr("Run %1: a service goes down after %2.").arg(*run).arg(duration(playback_->now_s())));
-      show_now();
-    });
-  });
+  const auto first_run = static_cast<std::uint32_t>(run_box_->value()) + (is_active() ? 1 : 0);
+  Q_EMIT status_message(tr("Looking for an outage…"));
+  outage_search_.start(
+      [this, first_run, topology = document_.topology()](const std::atomic<bool>& cancelled) {
+        const System& system = topology->system();
+        const auto run = find_run_with_outage(system, 1, first_run, kYear_s, 100'000, cancelled);
+        return BackgroundTask::Completion([this, run] {
+          if (!run) {
+            Q_EMIT status_message(tr("A hundred thousand years have no outage."));
+            return;
+          }
+          {
+            const QSignalBlocker blocker(run_box_);
+            run_box_->setValue(static_cast<int>(*run));
+          }
+          if (!begin_playback()) return;
+          // Advance to the start of the outage.
+          const auto service_is_down = [this] {
+            const auto& changes = playback_->changes();
+            return !changes.empty() && changes.back().is_service;
+          };
+          while (!service_is_down() && playback_->now_s() < kYear_s && playback_->step()) {
+          }
+          if (!service_is_down()) return;
+          Q_EMIT status_message(tr("Run %1: a service goes down after %2.")
+                                    .arg(*run)
+                                    .arg(format_duration(playback_->now_s())));
+          update_view();
+        });
+      });
 }
 
-void PlaybackPanel::show_now() {
-  const bool on = active();
-  play_->setEnabled(true);
-  back_->setEnabled(on);
+void PlaybackPanel::update_view() {
+  const bool has_playback = is_active();
+  play_button_->setEnabled(true);
+  back_button_->setEnabled(has_playback);
   const Theme theme = theme_of(palette());
-  if (!on) {
-    clock_->setText({});
-    state_->setText(
+  if (!has_playback) {
+    clock_label_->setText({});
+    status_label_->setText(
         QStringLiteral("<span style=\"color:%1\">%2</span>")
-            .arg(theme.faint.name(),
+            .arg(theme.muted_text.name(),
                  tr("Watch one run: a click on a part fails it, repairs it, cuts it.")));
     return;
   }
-  clock_->setText(clock(playback_->now_s()));
-  show_marks();
-  show_story();
+  clock_label_->setText(format_clock(playback_->now_s()));
+  update_marks_and_status();
+  update_event_list();
   timeline_->refresh();
 }
 
-void PlaybackPanel::show_marks() {
-  if (!active()) return;
+void PlaybackPanel::update_marks_and_status() {
+  if (!is_active()) return;
   const Theme& theme = scene_.theme();
-  const Playback::View now = playback_->view();
+  const Playback::SystemView snapshot = playback_->view();
   const Topology& topology = playback_->topology();
-  marks_.show(scene_, *playback_, now);
-  double lost = 0.0;
-  bool loses = false;
+  marks_.apply(scene_, *playback_, snapshot);
+  double lost_writes = 0.0;
+  bool tracks_writes = false;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const CompiledGroup& group = playback_->system().groups[g];
-    if (!group.copies || !group.copies->counted()) continue;
-    loses = true;
-    lost += now.groups[g].lost_writes;
+    if (!group.replication || !group.replication->has_workload()) continue;
+    tracks_writes = true;
+    lost_writes += snapshot.groups[g].lost_writes;
   }
-  QStringList states;
+  QStringList status_items;
   const auto& services = playback_->system().services;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    if (services[s].part_of) continue;
-    const Playback::Service& service = now.services[s];
+    if (services[s].parent) continue;
+    const Playback::ServiceView& service = snapshot.services[s];
     QString line = QStringLiteral("<span style=\"color:%1\"><b>%2 %3</b></span>")
                        .arg((service.available ? theme.good : theme.bad).name(),
                             service.available ? QStringLiteral("●") : QStringLiteral("✕"),
-                            text(services[s].name).toHtmlEscaped());
+                            to_qstring(services[s].name).toHtmlEscaped());
     line += " " + (service.available ? tr("available") : tr("down"));
-    if (service.with_load) {
+    if (service.has_load) {
       line += tr(", %1 of %2 requests a second served")
-                  .arg(number(service.served_per_s), number(service.offered_per_s));
+                  .arg(format_number(service.served_per_s), format_number(service.offered_per_s));
     }
-    states << line;
+    status_items << line;
   }
-  if (loses) {
-    states << QStringLiteral("<span style=\"color:%1\">%2</span>")
-                  .arg((lost > 0 ? theme.bad : theme.faint).name(),
-                       tr("lost writes: <b>%1</b>").arg(whole(lost)));
+  if (tracks_writes) {
+    status_items << QStringLiteral("<span style=\"color:%1\">%2</span>")
+                        .arg((lost_writes > 0 ? theme.bad : theme.muted_text).name(),
+                             tr("lost writes: <b>%1</b>").arg(format_count(lost_writes)));
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-    if (!playback_->system().groups[g].buffer) continue;
-    states << tr("%1 wait in %2").arg(whole(now.groups[g].waiting), text(topology.groups[g].name));
+    if (!playback_->system().groups[g].queue) continue;
+    status_items << tr("%1 wait in %2")
+                        .arg(format_count(snapshot.groups[g].queued_writes),
+                             to_qstring(topology.groups[g].name));
   }
-  state_->setText(states.join(" &nbsp; "));
+  status_label_->setText(status_items.join(" &nbsp; "));
 }
 
-void PlaybackPanel::show_story() {
-  const std::vector<StoryLine>& story = playback_->story();
+void PlaybackPanel::update_event_list() {
+  const std::vector<TraceLine>& trace = playback_->trace();
   const Theme theme = theme_of(palette());
-  // After a step back the last lines go; sentences without words are not shown.
-  while (events_->count() > 0 &&
-         events_->item(events_->count() - 1)->data(Qt::UserRole + 1).toULongLong() >=
-             story.size()) {
-    delete events_->takeItem(events_->count() - 1);
+  // After a step back, remove the rows whose trace lines no longer exist.
+  while (event_list_->count() > 0 &&
+         event_list_->item(event_list_->count() - 1)->data(Qt::UserRole + 1).toULongLong() >=
+             trace.size()) {
+    delete event_list_->takeItem(event_list_->count() - 1);
   }
-  shown_lines_ = std::min(shown_lines_, story.size());
-  if (story.size() - shown_lines_ > kMostLines) {
-    events_->clear();
-    shown_lines_ = story.size() - kMostLines;
+  next_trace_line_ = std::min(next_trace_line_, trace.size());
+  if (trace.size() - next_trace_line_ > kMaxEventRows) {
+    event_list_->clear();
+    next_trace_line_ = trace.size() - kMaxEventRows;
   }
-  bool added = false;
-  for (; shown_lines_ < story.size(); ++shown_lines_) {
-    const StoryLine& line = story[shown_lines_];
-    if (line.pattern.empty()) continue;
-    // Of a class of requests that goes with its service, the service is enough.
-    const std::size_t slash = line.name.find('/');
+  bool has_new_rows = false;
+  for (; next_trace_line_ < trace.size(); ++next_trace_line_) {
+    const TraceLine& line = trace[next_trace_line_];
+    if (line.format_string.empty()) continue;
+    // Skip the event of a request class if its service has the same event at the same time.
+    const std::size_t slash = line.subject.find('/');
     if (line.event.starts_with("service_") && slash != std::string::npos &&
-        std::any_of(story.begin(), story.end(), [&](const StoryLine& other) {
+        std::any_of(trace.begin(), trace.end(), [&](const TraceLine& other) {
           return other.t_s == line.t_s && other.event == line.event &&
-                 other.name == line.name.substr(0, slash);
+                 other.subject == line.subject.substr(0, slash);
         })) {
       continue;
     }
-    auto* item = new QListWidgetItem(short_clock(line.t_s) + "   " + (line.follows ? "   " : "") +
-                                     sentence(line));
-    item->setSizeHint(events_->fontMetrics().size(0, item->text()) + QSize(kSpace, 2));  // once
+    auto* item = new QListWidgetItem(format_short_clock(line.t_s) + "   " +
+                                     (line.is_consequence ? "   " : "") + format_trace_line(line));
+    // Set a fixed size hint, so that the text is measured only once.
+    item->setSizeHint(event_list_->fontMetrics().size(0, item->text()) + QSize(kSpacing, 2));
     item->setData(Qt::UserRole, line.t_s);
-    item->setData(Qt::UserRole + 1, static_cast<qulonglong>(shown_lines_));
+    item->setData(Qt::UserRole + 1, static_cast<qulonglong>(next_trace_line_));
     switch (line.tone) {
-      case StoryLine::Tone::good:
+      case TraceLine::Tone::good:
         item->setForeground(theme.good);
         break;
-      case StoryLine::Tone::warm:
-        item->setForeground(theme.warm);
+      case TraceLine::Tone::warning:
+        item->setForeground(theme.warning);
         break;
-      case StoryLine::Tone::bad:
+      case TraceLine::Tone::bad:
         item->setForeground(theme.bad);
         break;
-      case StoryLine::Tone::plain:
+      case TraceLine::Tone::plain:
         break;
     }
-    events_->addItem(item);
-    added = true;
+    event_list_->addItem(item);
+    has_new_rows = true;
   }
-  while (events_->count() > kMostLines) delete events_->takeItem(0);
-  if (added) events_->scrollToBottom();
+  while (event_list_->count() > kMaxEventRows) delete event_list_->takeItem(0);
+  if (has_new_rows) event_list_->scrollToBottom();
 }
 
 }  // namespace nines::gui

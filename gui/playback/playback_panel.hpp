@@ -1,4 +1,7 @@
-// Playback: one run on the canvas, with its story and a timeline.
+// The playback panel: plays one run on the canvas, with a list of events and a timeline.
+//
+// playback_marks.hpp marks the diagram, timeline.hpp draws the timeline, and trace_text.hpp
+// translates the events.
 #pragma once
 
 #include <QCheckBox>
@@ -14,7 +17,7 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -25,96 +28,96 @@ class PlaybackPanel final : public QWidget {
   PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
                 QWidget* parent = nullptr);
 
-  /// Begins a run of the topology as it is; false, with a word about why, if something is wrong.
-  bool begin();
-  void end();
-  bool active() const { return playback_ != nullptr; }
-  bool is_seeking() const { return seeker_.running(); }
+  /// Starts playing back the current topology. Emits `status_message` and returns false on error.
+  bool begin_playback();
+  void end_playback();
+  bool is_active() const { return playback_ != nullptr; }
+  bool is_finding_outage() const { return outage_search_.is_running(); }
   Playback* playback() { return playback_.get(); }
-  std::uint32_t run() const { return static_cast<std::uint32_t>(run_->value()); }
+  std::uint32_t run_number() const { return static_cast<std::uint32_t>(run_box_->value()); }
 
   void play();
   void pause();
-  bool playing() const { return frames_.isActive(); }
-  void step();
-  void back();
+  bool is_playing() const { return frame_timer_.isActive(); }
+  void step_forward();
+  void step_back();
   void seek(double t_s);
-  /// Simulated seconds per second.
+  /// Returns the playback speed in simulated seconds per wall-clock second.
   double speed() const;
-  void set_speed(double per_s);
+  void set_speed(double speed);
 
-  void fail(const QString& name);
-  void fail(const QString& name, std::size_t mode);
-  void mend(const QString& name);
-  /// Cuts the fewest links that part two domains; of one, those that leave it.
-  void part(const QString& domain, const QString& from);
-  /// Begins the first run anew, lets `fail` make parts of it fail, and shows all that follows step
-  /// by step, each long enough to be seen; then it pauses.
-  void watch(const std::function<void(Playback&)>& fail);
-  /// Which run it is, and what else matters to one who looks for something.
-  void show_controls(bool all);
-  QMenu* menu_for(const QString& name);
+  void inject_failure(const QString& name);
+  void inject_failure(const QString& name, std::size_t mode);
+  void repair(const QString& name);
+  /// Cuts the fewest links between two domains. With no `other_domain`, isolates `domain`.
+  void partition(const QString& domain, const QString& other_domain);
+  /// Restarts run 0, calls `inject_failures`, and plays the consequences slowly enough to follow
+  /// each event. Pauses when nothing more happens.
+  void play_scenario(const std::function<void(Playback&)>& inject_failures);
+  /// Shows or hides the controls that presenting does not need, such as run number and speed.
+  void set_advanced_controls_visible(bool visible);
+  QMenu* make_context_menu(const QString& name);
 
-  QListWidget* events() const { return events_; }
+  QListWidget* event_list() const { return event_list_; }
   Timeline* timeline() const { return timeline_; }
 
  Q_SIGNALS:
-  void say(const QString& text);
-  void active_changed(bool active);
-  /// What `watch` shows is over, or somebody has paused it.
-  void watched();
+  void status_message(const QString& text);
+  void active_changed(bool is_active);
+  /// Emitted when the playback started by `play_scenario` ends, or the user takes over.
+  void scenario_finished();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  void frame();
-  void play_on();
-  void show_beat();
-  bool next_beat();
-  void end_beats();
-  void slow_down();
-  void show_speed(double per_s);
-  void show_icons();
-  void show_now();
-  void show_marks();
-  void show_story();
+  void on_frame();
+  void advance_at_speed();
+  void advance_segment();
+  bool start_next_segment();
+  void end_scenario();
+  void switch_to_real_time();
+  void update_speed_label(double speed);
+  void update_icons();
+  void update_view();
+  void update_marks_and_status();
+  void update_event_list();
   void find_outage();
-  std::optional<std::size_t> component(const QString& name) const;
+  std::optional<std::size_t> find_component(const QString& name) const;
 
   Document& document_;
   CanvasScene& scene_;
   CanvasView& view_;
-  Texts texts_;
+  Retranslator retranslator_;
   std::unique_ptr<Playback> playback_;
   std::shared_ptr<const Topology> topology_;
-  QTimer frames_;
-  QElapsedTimer since_;
-  Task seeker_;
-  std::size_t shown_lines_ = 0;
-  /// From one thing that is told to the next, while somebody watches what follows a failure.
-  struct Beat {
+  QTimer frame_timer_;
+  QElapsedTimer stopwatch_;
+  BackgroundTask outage_search_;
+  std::size_t next_trace_line_ = 0;
+  /// The stretch of simulated time between two notable events, during `play_scenario`.
+  struct ScenarioSegment {
     double from_s = 0.0;
     double to_s = 0.0;
-    double lasts_s = 0.0;  ///< for the one who looks
+    double wall_time_s = 0.0;  ///< how long the segment takes to play
   };
-  std::optional<Beat> beat_;
+  std::optional<ScenarioSegment> segment_;
   PlaybackMarks marks_;
 
-  QPushButton* begin_;
-  QToolButton* play_;
-  QToolButton* back_;
-  QToolButton* step_;
-  QSlider* speed_;
-  QLabel* speed_text_;
-  QCheckBox* skip_;
+  QPushButton* begin_button_;
+  QToolButton* play_button_;
+  QToolButton* back_button_;
+  QToolButton* step_button_;
+  QSlider* speed_slider_;
+  QLabel* speed_label_;
+  QCheckBox* skip_quiet_box_;
   QLabel* run_label_;
-  QSpinBox* run_;
-  QPushButton* outage_;
-  QLabel* clock_;
-  QLabel* state_;
+  QSpinBox* run_box_;
+  QPushButton* find_outage_button_;
+  QLabel* clock_label_;
+  QLabel* status_label_;
   Timeline* timeline_;
-  QListWidget* events_;
+  QListWidget* event_list_;
 };
 
 }  // namespace nines::gui

@@ -7,17 +7,17 @@
 #include <QPainter>
 #include <QScrollBar>
 
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr double kLeastSpan_s = 10.0;
+constexpr double kMinSpan_s = 10.0;
 
-// In pixels, which follow the size of text.
-int names() { return scaled(130); }
-int row_height() { return scaled(18); }
-int head() { return scaled(20); }
+// Lengths in pixels, scaled with the user's text scale.
+int label_width() { return scaled_px(130); }
+int row_height() { return scaled_px(18); }
+int header_height() { return scaled_px(20); }
 
 }  // namespace
 
@@ -29,46 +29,46 @@ Timeline::Timeline(QWidget* parent) : QAbstractScrollArea(parent) {
   viewport()->setCursor(Qt::PointingHandCursor);
 }
 
-void Timeline::show_playback(const Playback* playback) {
+void Timeline::set_playback(const Playback* playback) {
   playback_ = playback;
-  first_s_ = 0.0;
-  follows_ = true;
+  follow_start_s_ = 0.0;
+  is_following_ = true;
   refresh();
 }
 
-/// Services first, then whoever was ever anything but up.
-void Timeline::find_rows() {
+/// Lists the services first, then each component whose status has ever changed.
+void Timeline::rebuild_rows() {
   rows_.clear();
   if (playback_ == nullptr) return;
   const auto& services = playback_->system().services;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    if (!services[s].part_of) rows_.push_back({true, s});
+    if (!services[s].parent) rows_.push_back({true, s});
   }
-  for (const Playback::Change& change : playback_->changes()) {
-    if (change.of_service) continue;
+  for (const Playback::StatusChange& change : playback_->changes()) {
+    if (change.is_service) continue;
     const Row row{false, change.index};
     if (std::find(rows_.begin(), rows_.end(), row) == rows_.end()) rows_.push_back(row);
   }
 }
 
 void Timeline::refresh() {
-  find_rows();
-  if (playback_ != nullptr && follows_) {
-    if (playback_->now_s() < first_s_) first_s_ = 0.0;
-    from_s_ = first_s_;
-    const double until_s = std::max(playback_->recorded_s(), playback_->now_s());
-    to_s_ = first_s_ + std::max(kLeastSpan_s, (until_s - first_s_) * 1.02);
+  rebuild_rows();
+  if (playback_ != nullptr && is_following_) {
+    if (playback_->now_s() < follow_start_s_) follow_start_s_ = 0.0;
+    view_start_s_ = follow_start_s_;
+    const double until_s = std::max(playback_->recorded_until_s(), playback_->now_s());
+    view_end_s_ = follow_start_s_ + std::max(kMinSpan_s, (until_s - follow_start_s_) * 1.02);
   }
   verticalScrollBar()->setRange(
-      0, std::max(
-             0, head() + row_height() * static_cast<int>(rows_.size()) - viewport()->height() + 4));
+      0, std::max(0, header_height() + row_height() * static_cast<int>(rows_.size()) -
+                         viewport()->height() + 4));
   verticalScrollBar()->setPageStep(viewport()->height());
   viewport()->update();
 }
 
-void Timeline::look_from(double t_s) {
-  first_s_ = std::max(0.0, t_s);
-  follows_ = true;
+void Timeline::set_view_start(double t_s) {
+  follow_start_s_ = std::max(0.0, t_s);
+  is_following_ = true;
   refresh();
 }
 
@@ -77,13 +77,15 @@ void Timeline::resizeEvent(QResizeEvent* event) {
   refresh();
 }
 
-double Timeline::x_of(double t_s, int width) const {
-  return names() + (t_s - from_s_) / (to_s_ - from_s_) * (width - names() - 8);
+double Timeline::time_to_x(double t_s, int width) const {
+  return label_width() +
+         (t_s - view_start_s_) / (view_end_s_ - view_start_s_) * (width - label_width() - 8);
 }
 
-double Timeline::t_at(double x) const {
-  const double share = (x - names()) / std::max(1, viewport()->width() - names() - 8);
-  return from_s_ + share * (to_s_ - from_s_);
+double Timeline::x_to_time(double x) const {
+  const double fraction =
+      (x - label_width()) / std::max(1, viewport()->width() - label_width() - 8);
+  return view_start_s_ + fraction * (view_end_s_ - view_start_s_);
 }
 
 void Timeline::paintEvent(QPaintEvent*) {
@@ -98,75 +100,81 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   painter.fillRect(QRect(QPoint(), size), theme.surface);
   if (playback_ == nullptr) return;
   QFont font = painter.font();
-  font.setPixelSize(scaled(12));
+  font.setPixelSize(scaled_px(12));
   painter.setFont(font);
-  // A scale of round times.
-  const double span = to_s_ - from_s_;
-  double step = 1.0;
+  // The time axis, with ticks at round times.
+  const double span_s = view_end_s_ - view_start_s_;
+  double step_s = 1.0;
   for (const double s : {0.1,      1.0,      5.0,       10.0,      30.0,       60.0,      300.0,
                          600.0,    1800.0,   3600.0,    10800.0,   21600.0,    43200.0,   86400.0,
                          432000.0, 864000.0, 2592000.0, 7776000.0, 15552000.0, 31536000.0}) {
-    step = s;
-    if (span / s <= width / (140.0 * text_scale())) break;
+    step_s = s;
+    if (span_s / s <= width / (140.0 * text_scale())) break;
   }
-  const double first = std::ceil(from_s_ / step) * step;
+  const double first_tick_s = std::ceil(view_start_s_ / step_s) * step_s;
   QStringList labels;
-  for (double t = first; t <= to_s_; t += step) labels << duration(t);
-  const bool alike = labels.removeDuplicates() > 0;  // late in a run
-  for (double t = first; t <= to_s_; t += step) {
-    const double x = x_of(t, width);
-    painter.setPen(theme.place);
-    painter.drawLine(QPointF(x, head() - 4), QPointF(x, size.height()));
-    painter.setPen(theme.faint);
-    const QString label = alike ? short_clock(t) : duration(t);
+  for (double t = first_tick_s; t <= view_end_s_; t += step_s) labels << format_duration(t);
+  // late in a run, rounded durations coincide
+  const bool has_duplicate_labels = labels.removeDuplicates() > 0;
+  for (double t = first_tick_s; t <= view_end_s_; t += step_s) {
+    const double x = time_to_x(t, width);
+    painter.setPen(theme.domain_fill);
+    painter.drawLine(QPointF(x, header_height() - 4), QPointF(x, size.height()));
+    painter.setPen(theme.muted_text);
+    const QString label = has_duplicate_labels ? format_short_clock(t) : format_duration(t);
     if (x + painter.fontMetrics().horizontalAdvance(label) / 2.0 > width) continue;
-    painter.drawText(QRectF(x - scaled(60), 0, scaled(120), head() - 4), Qt::AlignCenter, label);
+    painter.drawText(QRectF(x - scaled_px(60), 0, scaled_px(120), header_height() - 4),
+                     Qt::AlignCenter, label);
   }
   painter.setClipRect(0, 0, width, size.height());
   const auto& changes = playback_->changes();
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     const Row& row = rows_[r];
-    const double top = head() + row_height() * static_cast<double>(r);
-    const std::string& name = row.of_service ? playback_->system().services[row.index].name
+    const double top = header_height() + row_height() * static_cast<double>(r);
+    const std::string& name = row.is_service ? playback_->system().services[row.index].name
                                              : playback_->topology().components[row.index].name;
-    font.setBold(row.of_service);
+    font.setBold(row.is_service);
     painter.setFont(font);
     painter.setPen(theme.text);
-    const QString label = plain_name(name);
-    painter.drawText(QRectF(8, top, names() - 14, row_height()), Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(label, Qt::ElideMiddle, names() - 16));
-    Standing standing = Standing::up;
+    const QString label = display_name(name);
+    painter.drawText(QRectF(8, top, label_width() - 14, row_height()), Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(label, Qt::ElideMiddle, label_width() - 16));
+    ComponentStatus status = ComponentStatus::up;
     double since_s = 0.0;
-    const auto bar = [&](double until_s) {
-      const double a = std::max(x_of(since_s, width), static_cast<double>(names()));
-      const double b = std::min(x_of(until_s, width), static_cast<double>(width));
+    const auto paint_bar = [&](double until_s) {
+      const double a = std::max(time_to_x(since_s, width), static_cast<double>(label_width()));
+      const double b = std::min(time_to_x(until_s, width), static_cast<double>(width));
       if (b < a) return;
-      QColor color = theme.of(standing);
-      if (standing == Standing::up) color.setAlpha(row.of_service ? 110 : 60);
-      // What is too short to see is shown all the same; what is down is also lower.
-      const double least = standing == Standing::up ? 0.0 : 2.0;
-      const double high = standing == Standing::up ? row_height() - 12 : row_height() - 5;
-      painter.fillRect(QRectF(a, top + (row_height() - high) / 2, std::max(b - a, least), high),
-                       color);
+      QColor color = theme.color_of(status);
+      if (status == ComponentStatus::up) color.setAlpha(row.is_service ? 110 : 60);
+      // Any status other than up gets a taller bar, and a minimum width so that it stays visible.
+      const double min_width = status == ComponentStatus::up ? 0.0 : 2.0;
+      const double bar_height =
+          status == ComponentStatus::up ? row_height() - 12 : row_height() - 5;
+      painter.fillRect(
+          QRectF(a, top + (row_height() - bar_height) / 2, std::max(b - a, min_width), bar_height),
+          color);
     };
-    for (const Playback::Change& change : changes) {
-      if (change.of_service != row.of_service || change.index != row.index) continue;
-      bar(change.t_s);
-      standing = change.to;
+    for (const Playback::StatusChange& change : changes) {
+      if (change.is_service != row.is_service || change.index != row.index) continue;
+      paint_bar(change.t_s);
+      status = change.new_status;
       since_s = change.t_s;
     }
-    bar(playback_->now_s());
+    paint_bar(playback_->now_s());
   }
-  const double x = x_of(playback_->now_s(), width);
+  const double x = time_to_x(playback_->now_s(), width);
   painter.setPen(QPen(theme.accent, 2));
-  painter.drawLine(QPointF(x, head() - 6), QPointF(x, size.height()));
+  painter.drawLine(QPointF(x, header_height() - 6), QPointF(x, size.height()));
   painter.setBrush(theme.accent);
-  painter.drawPolygon(QPolygonF{{x - 5, head() - 10.0}, {x + 5, head() - 10.0}, {x, head() - 3.0}});
+  painter.drawPolygon(QPolygonF{{x - 5, header_height() - 10.0},
+                                {x + 5, header_height() - 10.0},
+                                {x, header_height() - 3.0}});
 }
 
 void Timeline::mousePressEvent(QMouseEvent* event) {
-  if (playback_ != nullptr && event->position().x() >= names()) {
-    Q_EMIT seek(t_at(event->position().x()));
+  if (playback_ != nullptr && event->position().x() >= label_width()) {
+    Q_EMIT seek_requested(x_to_time(event->position().x()));
   }
 }
 
@@ -174,19 +182,19 @@ void Timeline::mouseMoveEvent(QMouseEvent* event) {
   if (event->buttons() & Qt::LeftButton) mousePressEvent(event);
 }
 
-/// Closer, or farther, around the pointer.
+/// Zooms around the pointer while Ctrl is held; otherwise scrolls.
 void Timeline::wheelEvent(QWheelEvent* event) {
   if (playback_ == nullptr || !(event->modifiers() & Qt::ControlModifier)) {
     QAbstractScrollArea::wheelEvent(event);
     return;
   }
-  const double at = t_at(event->position().x());
-  const double by = std::pow(0.998, event->angleDelta().y());
-  const double most = std::max(kLeastSpan_s, playback_->recorded_s()) * 1.02;
-  from_s_ = std::max(0.0, at - (at - from_s_) * by);
-  to_s_ = std::min(most, at + (to_s_ - at) * by);
-  to_s_ = std::max(to_s_, from_s_ + 1.0);
-  follows_ = from_s_ <= 0.0 && to_s_ >= most;
+  const double pointer_s = x_to_time(event->position().x());
+  const double zoom = std::pow(0.998, event->angleDelta().y());
+  const double max_end_s = std::max(kMinSpan_s, playback_->recorded_until_s()) * 1.02;
+  view_start_s_ = std::max(0.0, pointer_s - (pointer_s - view_start_s_) * zoom);
+  view_end_s_ = std::min(max_end_s, pointer_s + (view_end_s_ - pointer_s) * zoom);
+  view_end_s_ = std::max(view_end_s_, view_start_s_ + 1.0);
+  is_following_ = view_start_s_ <= 0.0 && view_end_s_ >= max_end_s;
   viewport()->update();
   event->accept();
 }

@@ -1,4 +1,4 @@
-// Timeline: who stood how, from the start until now, as bars; and where in it the playback is.
+// The timeline widget: the status history of services and components as bars, with a playhead.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -12,16 +12,16 @@ class Timeline final : public QAbstractScrollArea {
   Q_OBJECT
  public:
   explicit Timeline(QWidget* parent = nullptr);
-  /// Null: nothing to show.
-  void show_playback(const Playback* playback);
+  /// Sets the playback to display; null clears the timeline.
+  void set_playback(const Playback* playback);
   void refresh();
-  /// What is shown begins there: at a failure that somebody has made.
-  void look_from(double t_s);
-  /// As a picture.
+  /// Starts the visible range at `t_s`, for example at an injected failure.
+  void set_view_start(double t_s);
+  /// Paints the timeline into a rectangle of `size` with any painter.
   void paint(QPainter& painter, QSize size, const Theme& theme) const;
 
  Q_SIGNALS:
-  void seek(double t_s);
+  void seek_requested(double t_s);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -32,20 +32,20 @@ class Timeline final : public QAbstractScrollArea {
 
  private:
   struct Row {
-    bool of_service = false;
+    bool is_service = false;
     std::size_t index = 0;
     bool operator==(const Row&) const = default;
   };
-  void find_rows();
-  double x_of(double t_s, int width) const;
-  double t_at(double x) const;
+  void rebuild_rows();
+  double time_to_x(double t_s, int width) const;
+  double x_to_time(double x) const;
 
   const Playback* playback_ = nullptr;
   std::vector<Row> rows_;
-  double first_s_ = 0.0;  ///< where the view begins while it goes with the clock
-  double from_s_ = 0.0;
-  double to_s_ = 1.0;
-  bool follows_ = true;  ///< the view goes with the clock
+  double follow_start_s_ = 0.0;  ///< start of the visible range while `is_following_`
+  double view_start_s_ = 0.0;
+  double view_end_s_ = 1.0;
+  bool is_following_ = true;  ///< the visible range grows with the playback
 };
 
 }  // namespace nines::gui

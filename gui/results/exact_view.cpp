@@ -6,141 +6,151 @@
 #include <QHBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/results/figures_table.hpp"
-#include "gui/style/words.hpp"
+#include "gui/results/estimates_table.hpp"
+#include "gui/style/formatting.hpp"
 #include "studies/report/text.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines::gui {
 
-ExactView::ExactView(Document& document, const Answer& simulated)
-    : document_(document), simulated_(simulated) {
-  solve_ = make_button(ButtonRole::outline, "solve");
-  note_ = new Caption(TypeSize::text, Weight::usual, &Theme::faint);
-  note_->setWordWrap(true);
+ExactView::ExactView(Document& document, const ResultSnapshot& simulation)
+    : document_(document), simulation_(simulation) {
+  solve_button_ = make_button(ButtonRole::outline, "solve");
+  note_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
+  note_label_->setWordWrap(true);
   table_ = make_table("exact", 5);
-  auto* bar = new QHBoxLayout;
-  bar->setSpacing(2 * kSpace);
-  bar->addWidget(solve_);
-  bar->addWidget(note_, 1);
+  auto* toolbar = new QHBoxLayout;
+  toolbar->setSpacing(2 * kSpacing);
+  toolbar->addWidget(solve_button_);
+  toolbar->addWidget(note_label_, 1);
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(4 * kSpace, kSpace, 4 * kSpace, 0);
-  layout->addLayout(bar);
+  layout->setContentsMargins(4 * kSpacing, kSpacing, 4 * kSpacing, 0);
+  layout->addLayout(toolbar);
   layout->addWidget(table_, 1);
   layout->addStretch();
-  connect(solve_, &QPushButton::clicked, this,
-          [this] { solver_.running() ? solver_.cancel() : start(); });
-  connect(&solver_, &Task::running_changed, this, [this](bool running) {
-    solve_->setText(running ? tr("Stop") : tr("Solve &exactly"));
-    if (running) note_->setText(tr("The Markov chain of the same model is solved…"));
+  connect(solve_button_, &QPushButton::clicked, this,
+          [this] { solve_task_.is_running() ? solve_task_.cancel() : start(); });
+  connect(&solve_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
+    solve_button_->setText(is_running ? tr("Stop") : tr("Solve &exactly"));
+    if (is_running) note_label_->setText(tr("The Markov chain of the same model is solved…"));
   });
-  connect(&solver_, &Task::failed, this, [this](const QString& why) {
-    note_->setText(tr("Not solved: %1").arg(told(utf8(why))));
+  connect(&solve_task_, &BackgroundTask::failed, this, [this](const QString& message) {
+    note_label_->setText(tr("Not solved: %1").arg(translate_message(to_utf8(message))));
   });
   connect(&document_, &Document::changed, this, [this] {
-    // The answer would not be about the topology on the screen.
-    solver_.cancel();
-    exact_.reset();
-    show_exact();
+    // The solution no longer matches the edited topology.
+    solve_task_.cancel();
+    solution_.reset();
+    update_table();
   });
-  show_exact();
+  update_table();
 }
 
 void ExactView::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) show_exact();
+  if (event->type() == QEvent::LanguageChange) update_table();
   QWidget::changeEvent(event);
 }
 
 void ExactView::start() {
   if (!document_.topology()) {
-    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
-  solver_.start([this, topology = document_.topology()](const std::atomic<bool>& cancelled) {
+  solve_task_.start([this, topology = document_.topology()](const std::atomic<bool>& cancelled) {
     const System& system = topology->system();
-    ExactQuestion question;
-    question.interrupted = &cancelled;
-    question.interchangeable = interchangeable(*topology, system);
-    question.apart_if_small = true;
-    auto exact = std::make_shared<Exact>(solve(system, question));
-    return Task::Done([this, exact] {
-      exact_ = exact;
-      show_exact();
+    ExactRequest request;
+    request.interrupted = &cancelled;
+    request.interchangeable_sets = find_interchangeable(*topology, system);
+    request.avoid_lumping_if_small = true;
+    auto solution = std::make_shared<ExactSolution>(solve_exact(system, request));
+    return BackgroundTask::Completion([this, solution] {
+      solution_ = solution;
+      update_table();
     });
   });
 }
 
-void ExactView::show_exact() {
-  solve_->setText(tr("Solve &exactly"));
+void ExactView::update_table() {
+  solve_button_->setText(tr("Solve &exactly"));
   table_->setAccessibleName(tr("Exact"));
   table_->setHorizontalHeaderLabels(
       {tr("service"), tr("measure"), tr("exact"), tr("simulated"), tr("within the interval")});
   table_->setRowCount(0);
-  table_->setVisible(exact_ != nullptr);
-  note_->setText(
+  table_->setVisible(solution_ != nullptr);
+  note_label_->setText(
       tr("Where all times are exponential, the Markov chain gives the figures without chance."));
-  if (!exact_) return;
-  // What a run from new until a horizon says is near the long run only.
-  const auto now = document_.topology();
-  const bool same = simulated_.result && simulated_.summaries && now &&
-                    simulated_.drawn.topology->input_hash == now->input_hash;
-  for (std::size_t i = 0; i < exact_->services.size(); ++i) {
-    const ExactService& s = exact_->services[i];
-    const ServiceEstimates* const sim = same && i < simulated_.result->estimates.services.size()
-                                            ? &simulated_.result->estimates.services[i]
-                                            : nullptr;
+  if (!solution_) return;
+  // Compare only with a finished simulation of the same topology. It starts with all components
+  // new, so it only approximates the steady state.
+  const auto current_topology = document_.topology();
+  const bool is_comparable =
+      simulation_.result && simulation_.summaries && current_topology &&
+      simulation_.diagram_content.topology->input_hash == current_topology->input_hash;
+  for (std::size_t i = 0; i < solution_->services.size(); ++i) {
+    const ExactService& s = solution_->services[i];
+    const ServiceEstimates* const simulated_service =
+        is_comparable && i < simulation_.result->estimates.services.size()
+            ? &simulation_.result->estimates.services[i]
+            : nullptr;
     const auto add_row = [&](const QString& measure, double value, const Estimate* estimate,
-                             const std::function<QString(double, int)>& words) {
+                             const std::function<QString(double, int)>& formatter) {
       const int row = table_->rowCount();
       table_->setRowCount(row + 1);
-      QStringList cells{text(s.name), measure, words(value, 12)};
+      QStringList cells{to_qstring(s.name), measure, formatter(value, 12)};
       if (estimate != nullptr) {
-        cells << words(estimate->value, 6)
+        cells << formatter(estimate->value, 6)
               << (estimate->low <= value && value <= estimate->high ? tr("yes") : tr("no"));
       }
       for (int c = 0; c < cells.size(); ++c) table_->setItem(row, c, make_cell(cells[c]));
     };
-    const auto add = [&](const char* key, auto... rest) {
-      add_row(measure_in_words(key), rest...);
+    const auto add_measure = [&](const char* key, auto... rest) {
+      add_row(measure_label(key), rest...);
     };
-    const auto of = [&](Estimate ServiceEstimates::*member) {
-      return sim != nullptr ? &(sim->*member) : nullptr;
+    const auto simulated_estimate = [&](Estimate ServiceEstimates::*member) {
+      return simulated_service != nullptr ? &(simulated_service->*member) : nullptr;
     };
-    const auto digits = [](double value, int count) { return QString::number(value, 'g', count); };
-    const auto time = [](double value, int) { return duration(value); };
-    add("unavailability", s.unavailability, of(&ServiceEstimates::unavailability), digits);
-    add("availability", 1.0 - s.unavailability, of(&ServiceEstimates::availability),
-        [](double value, int count) {
-          return QString::number(100.0 * value, 'g', count + 2) + " %";
-        });
-    add("nines", -std::log10(s.unavailability), of(&ServiceEstimates::nines), digits);
-    add("downtime_per_year_s", s.unavailability * kYear_s,
-        of(&ServiceEstimates::downtime_per_year_s), time);
-    add("outages_per_year", s.outages_per_s * kYear_s, of(&ServiceEstimates::outages_per_year),
-        digits);
+    const auto format_digits = [](double value, int count) {
+      return QString::number(value, 'g', count);
+    };
+    const auto format_time = [](double value, int) { return format_duration(value); };
+    add_measure("unavailability", s.unavailability,
+                simulated_estimate(&ServiceEstimates::unavailability), format_digits);
+    add_measure("availability", 1.0 - s.unavailability,
+                simulated_estimate(&ServiceEstimates::availability), [](double value, int count) {
+                  return QString::number(100.0 * value, 'g', count + 2) + " %";
+                });
+    add_measure("nines", -std::log10(s.unavailability),
+                simulated_estimate(&ServiceEstimates::nines), format_digits);
+    add_measure("downtime_per_year_s", s.unavailability * kYear_s,
+                simulated_estimate(&ServiceEstimates::downtime_per_year_s), format_time);
+    add_measure("outages_per_year", s.outages_per_s * kYear_s,
+                simulated_estimate(&ServiceEstimates::outages_per_year), format_digits);
     if (s.outages_per_s > 0) {
-      add("time_between_outages_s", (1.0 - s.unavailability) / s.outages_per_s, nullptr, time);
-      add("outage_duration_s", s.unavailability / s.outages_per_s, nullptr, time);
+      add_measure("time_between_outages_s", (1.0 - s.unavailability) / s.outages_per_s, nullptr,
+                  format_time);
+      add_measure("outage_duration_s", s.unavailability / s.outages_per_s, nullptr, format_time);
     }
-    if (s.load && sim != nullptr && sim->failed_requests_per_year) {
-      add("failed_requests_per_year", s.load->failed_per_s * kYear_s,
-          &*sim->failed_requests_per_year, digits);
+    if (s.load && simulated_service != nullptr && simulated_service->failed_requests_per_year) {
+      add_measure("failed_requests_per_year", s.load->failed_requests_per_s * kYear_s,
+                  &*simulated_service->failed_requests_per_year, format_digits);
     }
-    constexpr std::size_t kMostSets = 8;
-    for (const ExactService::Share& set : first_of(s.by_set, kMostSets)) {
-      const std::vector<BlameShare> none;
-      const std::vector<BlameShare>& seen = sim != nullptr ? sim->by_set : none;
-      const auto same_set = std::ranges::find(seen, set.names, &BlameShare::names);
-      add_row(tr("share of %1").arg(text(cli::blamed_name(set.names))), set.of_downtime,
-              same_set == seen.end() ? nullptr : &same_set->share,
+    constexpr std::size_t kMaxCutSets = 8;
+    for (const ExactService::CutSetShare& set : first_n(s.downtime_by_cut_set, kMaxCutSets)) {
+      const std::vector<CauseShare> no_shares;
+      const std::vector<CauseShare>& simulated_shares =
+          simulated_service != nullptr ? simulated_service->downtime_by_cut_set : no_shares;
+      const auto same_set = std::ranges::find(simulated_shares, set.names, &CauseShare::names);
+      add_row(tr("share of %1").arg(to_qstring(report::format_cause(set.names))),
+              set.downtime_fraction,
+              same_set == simulated_shares.end() ? nullptr : &same_set->share,
               [](double value, int) { return QString::number(100.0 * value, 'f', 2) + " %"; });
     }
   }
   table_->resizeColumnsToContents();
-  note_->setText(
+  note_label_->setText(
       tr("%1 states, in the long run. A simulation from new until a horizon differs by its "
          "beginning.")
-          .arg(whole(static_cast<double>(exact_->states))));
+          .arg(format_count(static_cast<double>(solution_->state_count))));
 }
 
 }  // namespace nines::gui

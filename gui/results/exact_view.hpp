@@ -1,11 +1,11 @@
-// The exact answer of the Markov chain, beside the simulated one.
+// Shows the exact results from the Markov chain beside the simulated estimates.
 #pragma once
 
 #include <QPushButton>
 #include <QTableWidget>
 
 #include "gui/document/document.hpp"
-#include "gui/results/answer.hpp"
+#include "gui/results/result_snapshot.hpp"
 #include "gui/style/style.hpp"
 
 namespace nines::gui {
@@ -13,26 +13,26 @@ namespace nines::gui {
 class ExactView final : public QWidget {
   Q_OBJECT
  public:
-  /// `simulated`: the result to compare with, if it is of the same topology.
-  ExactView(Document& document, const Answer& simulated);
+  /// `simulation` is shown beside the exact values if it comes from the same topology.
+  ExactView(Document& document, const ResultSnapshot& simulation);
   void start();
-  QString note() const { return note_->text(); }
+  QString note() const { return note_label_->text(); }
 
  Q_SIGNALS:
-  void say(const QString& text);
+  void status_message(const QString& text);
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  void show_exact();
+  void update_table();
 
   Document& document_;
-  const Answer& simulated_;
-  Task solver_;
-  std::shared_ptr<const Exact> exact_;
-  QPushButton* solve_;
-  Caption* note_;
+  const ResultSnapshot& simulation_;
+  BackgroundTask solve_task_;
+  std::shared_ptr<const ExactSolution> solution_;
+  QPushButton* solve_button_;
+  ThemedLabel* note_label_;
   QTableWidget* table_;
 };
 

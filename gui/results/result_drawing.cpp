@@ -6,135 +6,146 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/results/blocks.hpp"
-#include "gui/style/words.hpp"
+#include "gui/results/summary_sections.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr std::array kLoadSteps{0.5, 0.7, 0.85};
+constexpr std::array kLoadThresholds{0.5, 0.7, 0.85};
 
-const FigureEstimate* figure_called(const ServiceEstimates& s, std::string_view key) {
-  const auto at =
-      std::ranges::find(s.figures, key, [](const FigureEstimate& f) { return f.measure->key; });
-  return at == s.figures.end() ? nullptr : &*at;
+const MeasureEstimate* find_extra_measure(const ServiceEstimates& s, std::string_view key) {
+  const auto it = std::ranges::find(s.extra_measures, key,
+                                    [](const MeasureEstimate& f) { return f.measure->key; });
+  return it == s.extra_measures.end() ? nullptr : &*it;
 }
 
-void join_pairs(Diagram& diagram, const cli::Blame& blame) {
-  const std::vector<TopologyComponent>& all = diagram.topology().components;
-  std::set<const ComponentItem*> joined;  // lines from one part would run over each other
-  for (const cli::Blame::Pair& pair : first_of(blame.pairs, 12)) {
-    const ComponentItem* const a = diagram.component(text(all[pair.first].name));
-    const ComponentItem* const b = diagram.component(text(all[pair.second].name));
+void connect_failure_pairs(Diagram& diagram, const report::DowntimeAttribution& attribution) {
+  const std::vector<TopologyComponent>& components = diagram.topology().components;
+  std::set<const ComponentItem*> joined;  // several lines from one row would overlap
+  for (const report::DowntimeAttribution::ComponentPair& pair : first_n(attribution.pairs, 12)) {
+    const ComponentItem* const a = diagram.component(to_qstring(components[pair.first].name));
+    const ComponentItem* const b = diagram.component(to_qstring(components[pair.second].name));
     if (pair.share < 0.01 || a == nullptr || b == nullptr || joined.size() >= 6) continue;
     if (std::ranges::any_of(joined,
                             [&](const auto* c) { return c->y() == a->y() || c->y() == b->y(); }))
       continue;
-    diagram.join(a->name(), b->name(), Results::tr("both: %1").arg(share_text(pair.share)));
+    diagram.add_connector(a->name(), b->name(),
+                          Results::tr("both: %1").arg(format_share(pair.share)));
     joined.insert({a, b});
   }
 }
 
 }  // namespace
 
-QString mark_shares(Diagram& diagram, const Answer& answer) {
-  if (answer.estimates().none_seen) return Results::tr("No downtime was seen.");
-  const cli::Blame blame = cli::blame_of(answer.report(), language_of_window(), answer.service);
-  for (const auto& [c, share] : blame.of_component) {
+QString mark_downtime_shares(Diagram& diagram, const ResultSnapshot& snapshot) {
+  if (snapshot.service_estimates().no_downtime_seen) return Results::tr("No downtime was seen.");
+  const report::DowntimeAttribution attribution =
+      report::attribute_downtime(snapshot.report(), ui_language(), snapshot.service_index);
+  for (const auto& [c, share] : attribution.share_by_component) {
     const TopologyComponent& component = diagram.topology().components[c];
-    const std::size_t step = cli::step_of_share(share.value);
-    const bool has_note = diagram.is_table() && component.in_graph();
-    diagram.mark(text(component.name),
-                 {look_of_step(step), step == 0 || has_note ? QString() : share_text(share.value),
-                  Results::tr("involved in %1 of the downtime (%2)")
-                      .arg(share_text(share.value),
-                           range_text(share_text(share.low), share_text(share.high)))});
+    const std::size_t heat_level = report::share_colour_level(share.value);
+    const bool has_note = diagram.is_table_layout() && component.is_network_node();
+    diagram.set_mark(to_qstring(component.name),
+                     {style_for_share_level(heat_level),
+                      heat_level == 0 || has_note ? QString() : format_share(share.value),
+                      Results::tr("involved in %1 of the downtime (%2)")
+                          .arg(format_share(share.value),
+                               format_range(format_share(share.low), format_share(share.high)))});
   }
-  for (std::size_t r = 0; r < diagram.table().rows.size(); ++r) {
-    const cli::Cause cause = blame.among(diagram.table().rows[r].parts);
+  for (std::size_t r = 0; r < diagram.table_layout().rows.size(); ++r) {
+    const report::LabelledCause cause =
+        attribution.cause_involving(diagram.table_layout().rows[r].components);
     if (cause.share.value > 0) {
-      diagram.add_note(r, share_text(cause.share.value),
-                       cause.share.value < 0.01 ? QString() : text(cause.words));
+      diagram.add_row_note(r, format_share(cause.share.value),
+                           cause.share.value < 0.01 ? QString() : to_qstring(cause.label));
     }
   }
-  join_pairs(diagram, blame);
-  const Per& per = answer.result->estimates.per;
-  return (per.run ? Results::tr("Share of %1 down a run") : Results::tr("Share of %1 down a year"))
-      .arg(duration(per.years() * answer.estimates().downtime_per_year_s.value));
+  connect_failure_pairs(diagram, attribution);
+  const RateBasis& basis = snapshot.result->estimates.rate_basis;
+  return (basis.is_per_run ? Results::tr("Share of %1 down a run")
+                           : Results::tr("Share of %1 down a year"))
+      .arg(format_duration(basis.period_years() *
+                           snapshot.service_estimates().downtime_per_year_s.value));
 }
 
-QString mark_single_points(Diagram& diagram, const Structure& structure) {
+QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure) {
   std::vector<std::string> names;
-  for (const SinglePoint& point : structure.single_points) {
-    const std::string& name = structure.elements[point.element].name;
-    // Of a strike of a domain, the domain.
-    diagram.mark(
-        text(name.substr(0, name.find('/'))),
-        {Mark::Look::down, Results::tr("SPOF"), Results::tr("without it %1").arg(told(point.why))});
-    names.push_back(utf8(plain_name(name)));
+  for (const Spof& spof : structure.spofs) {
+    const std::string& name = structure.elements[spof.element].name;
+    // A common-cause failure is named "domain/cause"; mark the domain.
+    diagram.set_mark(to_qstring(name.substr(0, name.find('/'))),
+                     {Mark::Style::down, Results::tr("SPOF"),
+                      Results::tr("without it %1").arg(translate_message(spof.reason))});
+    names.push_back(to_utf8(display_name(name)));
   }
   if (names.empty()) return Results::tr("No single point of failure.");
   return Results::tr("Alone enough to take %1 down: %2")
-      .arg(text(structure.service), text(cli::Wording(language_of_window()).names(names, 5)));
+      .arg(to_qstring(structure.service),
+           to_qstring(report::Localiser(ui_language()).join_names(names, 5)));
 }
 
-QString mark_load(Diagram& diagram, const Answer& answer) {
-  const FigureEstimate* const usual = figure_called(answer.estimates(), "utilisation");
-  const FigureEstimate* const in_hour =
-      figure_called(answer.estimates(), "utilisation_in_busiest_hour");
-  if (usual == nullptr)
+QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot) {
+  const MeasureEstimate* const average =
+      find_extra_measure(snapshot.service_estimates(), "utilisation");
+  const MeasureEstimate* const busiest_hour =
+      find_extra_measure(snapshot.service_estimates(), "utilisation_in_busiest_hour");
+  if (average == nullptr)
     return Results::tr("To see the load, give the service a workload and its servers a capacity.");
-  const FigureEstimate& highest = in_hour != nullptr ? *in_hour : *usual;
-  const auto of = [](const FigureEstimate& figure, const std::string& name) {
-    const auto at =
-        std::ranges::find_if(figure.parts, [&](const auto& part) { return part.first == name; });
-    return at == figure.parts.end() ? 0.0 : at->second.value;
+  const MeasureEstimate& highest = busiest_hour != nullptr ? *busiest_hour : *average;
+  const auto utilisation_of = [](const MeasureEstimate& measure, const std::string& name) {
+    const auto it = std::ranges::find_if(measure.by_component,
+                                         [&](const auto& entry) { return entry.first == name; });
+    return it == measure.by_component.end() ? 0.0 : it->second.value;
   };
-  for (const auto& [name, share] : highest.parts) {
-    const auto step = static_cast<std::size_t>(std::ranges::upper_bound(kLoadSteps, share.value) -
-                                               kLoadSteps.begin());
-    diagram.mark(text(name), {look_of_step(step), share_text(share.value),
-                              Results::tr("uses %1 of its capacity").arg(share_text(share.value))});
+  for (const auto& [name, share] : highest.by_component) {
+    const auto heat_level = static_cast<std::size_t>(
+        std::ranges::upper_bound(kLoadThresholds, share.value) - kLoadThresholds.begin());
+    diagram.set_mark(to_qstring(name),
+                     {style_for_share_level(heat_level), format_share(share.value),
+                      Results::tr("uses %1 of its capacity").arg(format_share(share.value))});
   }
-  for (std::size_t r = 0; r < diagram.table().rows.size(); ++r) {
+  for (std::size_t r = 0; r < diagram.table_layout().rows.size(); ++r) {
     double mean = 0.0;
-    double most = 0.0;
-    for (const std::size_t c : diagram.table().rows[r].parts) {
-      mean = std::max(mean, of(*usual, diagram.topology().components[c].name));
-      most = std::max(most, of(highest, diagram.topology().components[c].name));
+    double peak = 0.0;
+    for (const std::size_t c : diagram.table_layout().rows[r].components) {
+      mean = std::max(mean, utilisation_of(*average, diagram.topology().components[c].name));
+      peak = std::max(peak, utilisation_of(highest, diagram.topology().components[c].name));
     }
-    if (most > 0) {
-      diagram.add_note(r, share_text(most),
-                       in_hour == nullptr
-                           ? Results::tr("of the capacity")
-                           : Results::tr("in the busiest hour; usually %1").arg(share_text(mean)));
+    if (peak > 0) {
+      diagram.add_row_note(
+          r, format_share(peak),
+          busiest_hour == nullptr
+              ? Results::tr("of the capacity")
+              : Results::tr("in the busiest hour; usually %1").arg(format_share(mean)));
     }
   }
-  const FigureEstimate* const lost = figure_called(answer.estimates(), "utilisation_with_one_lost");
-  QString busiest = Results::tr("The busiest part uses %1 of its capacity.")
-                        .arg(share_text(highest.estimate.value));
-  if (lost == nullptr || !std::isfinite(lost->estimate.value)) return busiest;
-  return busiest + " " +
+  const MeasureEstimate* const with_one_lost =
+      find_extra_measure(snapshot.service_estimates(), "utilisation_with_one_lost");
+  QString caption = Results::tr("The busiest part uses %1 of its capacity.")
+                        .arg(format_share(highest.estimate.value));
+  if (with_one_lost == nullptr || !std::isfinite(with_one_lost->estimate.value)) return caption;
+  return caption + " " +
          Results::tr("After the worst single failure it would need %1.")
-             .arg(share_text(lost->estimate.value));
+             .arg(format_share(with_one_lost->estimate.value));
 }
 
 ResultDrawing::ResultDrawing() {
-  sentence_ = new Caption(TypeSize::room, Weight::bold);
-  sentence_->setWordWrap(true);
-  sentence_->setContentsMargins(4 * kSpace, 0, 4 * kSpace, 0);
+  caption_label_ = new ThemedLabel(FontSize::large, FontWeight::bold);
+  caption_label_->setWordWrap(true);
+  caption_label_->setContentsMargins(4 * kSpacing, 0, 4 * kSpacing, 0);
   view_ = new DiagramView(diagram_);
   view_->setObjectName("result-drawing");
-  legend_ = new PosterView("legend");
-  legend_->set_as_high_as_poster();
+  legend_view_ = new PaintedPageView("legend");
+  legend_view_->fit_height_to_page();
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(0, kSpace, 0, 0);
+  layout->setContentsMargins(0, kSpacing, 0, 0);
   layout->setSpacing(0);
-  layout->addWidget(sentence_);
+  layout->addWidget(caption_label_);
   layout->addWidget(view_, 1);
-  layout->addWidget(legend_);
+  layout->addWidget(legend_view_);
   diagram_.set_theme(theme_of(palette()));
-  connect(&diagram_, &Diagram::drawn_anew, this, &ResultDrawing::mark);
+  connect(&diagram_, &Diagram::rebuilt, this, &ResultDrawing::update_marks);
 }
 
 void ResultDrawing::changeEvent(QEvent* event) {
@@ -144,79 +155,88 @@ void ResultDrawing::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-void ResultDrawing::show_answer(const Answer& answer, Shows shows) {
-  const bool is_other = answer.drawn.topology != answer_.drawn.topology;
-  if (is_other || answer.service != answer_.service) {
+void ResultDrawing::show_snapshot(const ResultSnapshot& snapshot, ResultOverlay overlay) {
+  const bool is_new_topology =
+      snapshot.diagram_content.topology != snapshot_.diagram_content.topology;
+  if (is_new_topology || snapshot.service_index != snapshot_.service_index) {
     structure_.reset();
-    task_.cancel();
+    spof_task_.cancel();
   }
-  const bool refits = is_other || shows != shows_;
-  answer_ = answer;
-  shows_ = shows;
-  is_other ? diagram_.draw(answer.drawn) : mark();
-  if (refits) view_->fit();
-  if (shows != Shows::single_points || structure_ || task_.running() ||
-      answer.drawn.topology->services.empty())
+  const bool needs_refit = is_new_topology || overlay != overlay_;
+  snapshot_ = snapshot;
+  overlay_ = overlay;
+  is_new_topology ? diagram_.set_content(snapshot.diagram_content) : update_marks();
+  if (needs_refit) view_->fit();
+  if (overlay != ResultOverlay::spofs || structure_ || spof_task_.is_running() ||
+      snapshot.diagram_content.topology->services.empty())
     return;
-  const std::string name = answer.is_known() ? answer.estimates().name : "";
-  task_.start([this, name, topology = answer.drawn.topology](const std::atomic<bool>& cancelled) {
+  const std::string name = snapshot.has_estimates() ? snapshot.service_estimates().name : "";
+  spof_task_.start([this, name, topology = snapshot.diagram_content.topology](
+                       const std::atomic<bool>& cancelled) {
     const auto& services = topology->services;
-    const auto asked =
+    const auto match =
         std::ranges::find(services, name.substr(0, name.find('/')), &TopologyService::name);
     const auto service =
-        asked == services.end() ? 0 : static_cast<std::size_t>(asked - services.begin());
-    const Structure found = structure_of(
-        *topology, service, {.order = 1, .probabilities = false, .interrupted = &cancelled},
-        simulate_single_failures(Prepared(*topology, Hashed::no), &cancelled).at(service));
-    return Task::Done([this, found] {
-      structure_ = found;
-      mark();
+        match == services.end() ? 0 : static_cast<std::size_t>(match - services.begin());
+    const StructuralAnalysis analysis = structure_with_spofs(
+        *topology, service,
+        {.max_cut_order = 1, .compute_probabilities = false, .interrupted = &cancelled},
+        simulate_single_failures(PreparedTopology(*topology, ComputeHash::no), &cancelled)
+            .at(service));
+    return BackgroundTask::Completion([this, analysis] {
+      structure_ = analysis;
+      update_marks();
     });
   });
 }
 
-void ResultDrawing::mark() {
-  const QRectF before = diagram_.drawn();
+void ResultDrawing::update_marks() {
+  const QRectF old_bounds = diagram_.content_rect();
   diagram_.clear_marks();
-  const bool known = answer_.is_known();
-  switch (shows_) {
-    case Shows::shares:
-      sentence_->setText(known ? mark_shares(diagram_, answer_)
-                               : tr("Run to see what takes it down."));
+  const bool has_estimates = snapshot_.has_estimates();
+  switch (overlay_) {
+    case ResultOverlay::downtime_shares:
+      caption_label_->setText(has_estimates ? mark_downtime_shares(diagram_, snapshot_)
+                                            : tr("Run to see what takes it down."));
       break;
-    case Shows::single_points:
-      sentence_->setText(structure_ ? mark_single_points(diagram_, *structure_) : QString());
+    case ResultOverlay::spofs:
+      caption_label_->setText(structure_ ? mark_spofs(diagram_, *structure_) : QString());
       break;
-    case Shows::load:
-      sentence_->setText(known ? mark_load(diagram_, answer_) : tr("Run to see the load."));
+    case ResultOverlay::load:
+      caption_label_->setText(has_estimates ? mark_load(diagram_, snapshot_)
+                                            : tr("Run to see the load."));
       break;
-    case Shows::plain:
-      sentence_->setText(told(diagram_.topology().title));
+    case ResultOverlay::none:
+      caption_label_->setText(translate_message(diagram_.topology().title));
       break;
   }
   view_->setAccessibleName(tr("The result on the drawing"));
-  if (diagram_.drawn() != before) view_->refit();
-  legend_->show_poster([this](Poster& poster) { compose_legend(poster); });
+  if (diagram_.content_rect() != old_bounds) view_->refit();
+  legend_view_->set_composer([this](PaintedPage& page) { compose_legend(page); });
 }
 
-void ResultDrawing::compose_legend(Poster& poster) const {
-  if (!answer_.is_known() || (shows_ != Shows::shares && shows_ != Shows::load)) return;
-  const std::array edges = shows_ == Shows::load ? kLoadSteps : std::array{0.01, 0.1, 0.5};
-  const QString title = shows_ == Shows::load
+void ResultDrawing::compose_legend(PaintedPage& page) const {
+  if (!snapshot_.has_estimates() ||
+      (overlay_ != ResultOverlay::downtime_shares && overlay_ != ResultOverlay::load))
+    return;
+  const std::array thresholds =
+      overlay_ == ResultOverlay::load ? kLoadThresholds : std::array{0.01, 0.1, 0.5};
+  const QString title = overlay_ == ResultOverlay::load
                             ? tr("Share of its capacity that a part uses")
                             : tr("Share of the downtime that a part is involved in");
-  QPointF at =
-      poster.write(title, {TypeSize::text, &Theme::faint}, {}, poster.width()).bottomRight() +
+  QPointF position =
+      page.add_text(title, {FontSize::body, &Theme::muted_text}, {}, page.width()).bottomRight() +
       QPointF(24, -20);
-  for (std::size_t step = 0; step <= edges.size(); ++step) {
-    const QString words =
-        step == 0 ? tr("under %1").arg(share_text(edges[0]))
-        : step == edges.size()
-            ? Results::tr("over %1").arg(share_text(edges.back()))
-            : range_text(QString::number(100 * edges[step - 1]), share_text(edges[step]));
-    if (at.x() + 32 + Poster::width_of(words, {}) > poster.width()) at = {0, at.y() + 24};
-    poster.bar({at.x(), at.y() + 2, 24, 16}, poster.theme().shares[step]);
-    at.setX(poster.write(words, {}, at + QPointF(32, 0), poster.width()).right() + 24);
+  for (std::size_t heat_level = 0; heat_level <= thresholds.size(); ++heat_level) {
+    const QString label = heat_level == 0 ? tr("under %1").arg(format_share(thresholds[0]))
+                          : heat_level == thresholds.size()
+                              ? Results::tr("over %1").arg(format_share(thresholds.back()))
+                              : format_range(QString::number(100 * thresholds[heat_level - 1]),
+                                             format_share(thresholds[heat_level]));
+    if (position.x() + 32 + PaintedPage::text_width(label, {}) > page.width())
+      position = {0, position.y() + 24};
+    page.add_bar({position.x(), position.y() + 2, 24, 16}, page.theme().heat_scale[heat_level]);
+    position.setX(page.add_text(label, {}, position + QPointF(32, 0), page.width()).right() + 24);
   }
 }
 

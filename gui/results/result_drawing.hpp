@@ -1,46 +1,46 @@
-// The result on the drawing: who takes the service down, who alone, and who is loaded how much.
+// Shows a result on the diagram: downtime shares, single points of failure, or utilisation.
 #pragma once
 
 #include <QWidget>
 
 #include "gui/diagram/diagram_view.hpp"
-#include "gui/results/answer.hpp"
-#include "gui/style/poster.hpp"
+#include "gui/results/result_snapshot.hpp"
+#include "gui/style/painted_page.hpp"
 #include "gui/style/style.hpp"
 
 namespace nines::gui {
 
-// Each marks a diagram of the answer's topology, and returns what that shows in a sentence.
-QString mark_shares(Diagram& diagram, const Answer& answer);
-QString mark_single_points(Diagram& diagram, const Structure& structure);
-QString mark_load(Diagram& diagram, const Answer& answer);
+// Each of these functions marks `diagram` and returns a caption that explains the marks.
+QString mark_downtime_shares(Diagram& diagram, const ResultSnapshot& snapshot);
+QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure);
+QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot);
 
 class ResultDrawing final : public QWidget {
   Q_OBJECT
  public:
-  enum class Shows : unsigned char { shares, single_points, load, plain };
+  enum class ResultOverlay : unsigned char { downtime_shares, spofs, load, none };
   ResultDrawing();
 
-  /// Without a result the drawing is not tinted.
-  void show_answer(const Answer& answer, Shows shows);
-  bool is_busy() const { return task_.running(); }
+  /// Draws the snapshot's topology with `overlay`. Downtime and load appear once there is a result.
+  void show_snapshot(const ResultSnapshot& snapshot, ResultOverlay overlay);
+  bool is_busy() const { return spof_task_.is_running(); }
   Diagram& diagram() { return diagram_; }
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  void mark();
-  void compose_legend(Poster& poster) const;
+  void update_marks();
+  void compose_legend(PaintedPage& page) const;
 
-  Diagram diagram_{Diagram::Hues::resting};
-  Task task_;
-  Answer answer_;
-  Shows shows_ = Shows::plain;
-  std::optional<Structure> structure_;
-  Caption* sentence_;
+  Diagram diagram_{Diagram::GroupColors::neutral};
+  BackgroundTask spof_task_;
+  ResultSnapshot snapshot_;
+  ResultOverlay overlay_ = ResultOverlay::none;
+  std::optional<StructuralAnalysis> structure_;
+  ThemedLabel* caption_label_;
   DiagramView* view_;
-  PosterView* legend_;
+  PaintedPageView* legend_view_;
 };
 
 }  // namespace nines::gui

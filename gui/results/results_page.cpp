@@ -6,11 +6,11 @@
 #include <QMessageBox>
 #include <QVBoxLayout>
 
-#include "gui/charts/figures.hpp"
-#include "gui/results/figures_table.hpp"
-#include "gui/results/result_poster.hpp"
+#include "gui/charts/result_charts.hpp"
+#include "gui/results/estimates_table.hpp"
+#include "gui/results/result_summary.hpp"
 #include "gui/style/flow_layout.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "studies/report/output.hpp"
 #include "studies/report/run_report.hpp"
 
@@ -18,256 +18,270 @@ namespace nines::gui {
 
 ResultsPage::ResultsPage(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
-  controls_ = new RunControls(job_, answer_);
-  bar_ = make_bar();
-  stale_ = new Caption(TypeSize::text, Weight::bold, &Theme::warm);
-  stale_->setWordWrap(true);
-  summary_ = new PosterView("summary");
+  controls_ = new RunControls(job_, snapshot_);
+  toolbar_ = make_toolbar();
+  stale_label_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
+  stale_label_->setWordWrap(true);
+  summary_view_ = new PaintedPageView("summary");
   drawing_ = new ResultDrawing;
-  charts_ = new ChartGrid;
-  numbers_ = make_table("numbers", 5);
-  exact_ = new ExactView(document_, answer_);
-  auto* figures = new QWidget;
-  auto* around = new QVBoxLayout(figures);
-  around->setContentsMargins(4 * kSpace, 0, 0, 0);
-  around->addWidget(numbers_);
-  stack_ = new QStackedWidget;
-  for (QWidget* view :
-       std::initializer_list<QWidget*>{summary_, drawing_, charts_, figures, exact_})
-    stack_->addWidget(view);
-  auto* head = new QVBoxLayout;
-  head->setContentsMargins(4 * kSpace, 2 * kSpace, 4 * kSpace, kSpace);
-  head->setSpacing(0);
-  head->addWidget(bar_);
-  head->addWidget(controls_);
-  head->addWidget(stale_);
+  chart_grid_ = new ChartGrid;
+  estimates_table_ = make_table("numbers", 5);
+  exact_view_ = new ExactView(document_, snapshot_);
+  auto* table_widget = new QWidget;
+  auto* table_layout = new QVBoxLayout(table_widget);
+  table_layout->setContentsMargins(4 * kSpacing, 0, 0, 0);
+  table_layout->addWidget(estimates_table_);
+  view_stack_ = new QStackedWidget;
+  for (QWidget* view : std::initializer_list<QWidget*>{summary_view_, drawing_, chart_grid_,
+                                                       table_widget, exact_view_})
+    view_stack_->addWidget(view);
+  auto* header = new QVBoxLayout;
+  header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, kSpacing);
+  header->setSpacing(0);
+  header->addWidget(toolbar_);
+  header->addWidget(controls_);
+  header->addWidget(stale_label_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
-  layout->addLayout(head);
-  layout->addWidget(stack_, 1);
-  texts_.set([this] {
-    numbers_->setAccessibleName(tr("All figures"));
-    summary_->setAccessibleName(tr("Summary"));
-    show_answer();
+  layout->addLayout(header);
+  layout->addWidget(view_stack_, 1);
+  retranslator_.add([this] {
+    estimates_table_->setAccessibleName(tr("All figures"));
+    summary_view_->setAccessibleName(tr("Summary"));
+    update_view();
   });
-  renewal_.setSingleShot(true);
-  renewal_.setInterval(250);
-  connect(&renewal_, &QTimer::timeout, this, &ResultsPage::show_answer);
-  connect(controls_, &RunControls::start_asked, this, [this] { start(); });
-  connect(controls_, &RunControls::question_changed, this, &ResultsPage::show_age);
-  connect(&job_, &RunJob::updated, this, &ResultsPage::show_result);
-  connect(&job_, &RunJob::failed, this, &ResultsPage::say);
-  connect(exact_, &ExactView::say, this, &ResultsPage::say);
+  refresh_timer_.setSingleShot(true);
+  refresh_timer_.setInterval(250);
+  connect(&refresh_timer_, &QTimer::timeout, this, &ResultsPage::update_view);
+  connect(controls_, &RunControls::start_requested, this, [this] { start(); });
+  connect(controls_, &RunControls::settings_changed, this, &ResultsPage::update_stale_notice);
+  connect(&job_, &SimulationJob::updated, this, &ResultsPage::on_result);
+  connect(&job_, &SimulationJob::failed, this, &ResultsPage::status_message);
+  connect(exact_view_, &ExactView::status_message, this, &ResultsPage::status_message);
   connect(&document_, &Document::changed, this,
-          [this] { answer_.result ? show_age() : show_answer(); });
+          [this] { snapshot_.result ? update_stale_notice() : update_view(); });
 }
 
-QWidget* ResultsPage::make_bar() {
-  auto* bar = new QWidget;
-  auto* row = new FlowLayout(kSpace / 2);
-  bar->setLayout(row);
-  const auto add = [&](View view, QString (*words)()) {
+QWidget* ResultsPage::make_toolbar() {
+  auto* toolbar = new QWidget;
+  auto* row = new FlowLayout(kSpacing / 2);
+  toolbar->setLayout(row);
+  const auto add_view_button = [&](View view, QString (*label)()) {
     QPushButton* const button = make_button(ButtonRole::toggle);
-    views_.addButton(button, static_cast<int>(view));
+    view_buttons_.addButton(button, static_cast<int>(view));
     row->addWidget(button);
-    texts_.set([button, words] { button->setText(words()); });
+    retranslator_.add([button, label] { button->setText(label()); });
   };
-  services_ = new QComboBox;
-  services_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-  row->addWidget(services_);
-  add(View::summary, [] { return tr("Summary"); });
-  add(View::shares, [] { return tr("What takes it down"); });
-  add(View::single_points, [] { return tr("Single points of failure"); });
-  add(View::load, [] { return tr("Load"); });
-  add(View::plain, [] { return tr("Plain"); });
+  service_box_ = new QComboBox;
+  service_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  row->addWidget(service_box_);
+  add_view_button(View::summary, [] { return tr("Summary"); });
+  add_view_button(View::downtime_shares, [] { return tr("What takes it down"); });
+  add_view_button(View::spofs, [] { return tr("Single points of failure"); });
+  add_view_button(View::load, [] { return tr("Load"); });
+  add_view_button(View::diagram, [] { return tr("Plain"); });
   row->add_stretch();
-  add(View::charts, [] { return tr("Charts"); });
-  add(View::figures, [] { return tr("All figures"); });
-  add(View::exact, [] { return tr("Exact"); });
-  QPushButton* const settings = make_button(ButtonRole::link, "settings");
-  settings->setCheckable(true);
-  row->addWidget(settings);
-  report_ = make_button(ButtonRole::link, "run-report");
-  row->addWidget(report_);
-  connect(report_, &QPushButton::clicked, this, [this] {
+  add_view_button(View::charts, [] { return tr("Charts"); });
+  add_view_button(View::estimates, [] { return tr("All figures"); });
+  add_view_button(View::exact, [] { return tr("Exact"); });
+  QPushButton* const settings_button = make_button(ButtonRole::link, "settings");
+  settings_button->setCheckable(true);
+  row->addWidget(settings_button);
+  report_button_ = make_button(ButtonRole::link, "run-report");
+  row->addWidget(report_button_);
+  connect(report_button_, &QPushButton::clicked, this, [this] {
     save_report(QFileDialog::getSaveFileName(this, tr("Save the report"), "report.html"));
   });
-  connect(&reporting_, &Task::failed, this,
-          [this](const QString& why) { QMessageBox::warning(this, tr("Save the report"), why); });
-  texts_.set([this, settings] {
-    report_->setText(tr("Report…"));
-    settings->setText(tr("Settings"));
-    services_->setAccessibleName(tr("Service"));
+  connect(&report_task_, &BackgroundTask::failed, this, [this](const QString& message) {
+    QMessageBox::warning(this, tr("Save the report"), message);
   });
-  connect(settings, &QPushButton::toggled, controls_, &RunControls::show_settings);
-  connect(&views_, &QButtonGroup::idClicked, this,
+  retranslator_.add([this, settings_button] {
+    report_button_->setText(tr("Report…"));
+    settings_button->setText(tr("Settings"));
+    service_box_->setAccessibleName(tr("Service"));
+  });
+  connect(settings_button, &QPushButton::toggled, controls_, &RunControls::set_settings_visible);
+  connect(&view_buttons_, &QButtonGroup::idClicked, this,
           [this](int view) { show_view(static_cast<View>(view)); });
-  connect(services_, &QComboBox::currentIndexChanged, this, [this](int service) {
-    answer_.service = static_cast<std::size_t>(std::max(0, service));
-    show_answer();
+  connect(service_box_, &QComboBox::currentIndexChanged, this, [this](int service) {
+    snapshot_.service_index = static_cast<std::size_t>(std::max(0, service));
+    update_view();
   });
-  return bar;
+  return toolbar;
 }
 
 void ResultsPage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   QWidget::changeEvent(event);
 }
 
 void ResultsPage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
-  show_answer();
+  update_view();
 }
 
 void ResultsPage::show_view(View view) {
-  view_ = view;
-  show_answer();
+  current_view_ = view;
+  update_view();
 }
 
 void ResultsPage::start(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
-  controls_->set(runs, horizon, seed);
+  controls_->set_settings(runs, horizon, seed);
   start();
 }
 
 void ResultsPage::start() {
   if (!document_.topology()) {
-    Q_EMIT say(tr("Something is wrong with the topology: see the problems."));
+    Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
   try {
-    const PreparedPtr topology = trimmed(document_.topology(), controls_->trim());
-    const Campaign campaign = controls_->campaign(*topology);
-    from_ = document_.topology()->input_hash;
-    question_ = controls_->question();
-    const Loaded& design = document_.loaded();
-    loaded_ = std::make_shared<const Loaded>(
-        Loaded{.source = design.source, .files = design.files, .topology = topology});
-    trim_ = controls_->trim();
-    answer_ = {{topology, document_.positions()}};
+    const PreparedTopologyPtr topology =
+        trim_topology(document_.topology(), controls_->trim_options());
+    const Campaign campaign = controls_->make_campaign(*topology);
+    simulated_hash_ = document_.topology()->input_hash;
+    simulated_settings_ = controls_->settings_key();
+    const LoadResult& design = document_.loaded();
+    simulated_design_ = std::make_shared<const LoadResult>(
+        LoadResult{.source = design.source, .files = design.files, .topology = topology});
+    trim_options_ = controls_->trim_options();
+    snapshot_ = {{topology, document_.positions()}};
     {
-      const QSignalBlocker quiet(services_);
-      services_->clear();
+      const QSignalBlocker blocker(service_box_);
+      service_box_->clear();
     }
-    summaries_ = std::make_shared<Summaries>();
-    job_.start(topology, campaign,
-               summarise_into(summaries_, document_.loaded(), topology, controls_->trim()));
-    show_view(view_ == View::exact ? View::summary : view_);
+    summaries_ = std::make_shared<FinalSummaries>();
+    job_.start(
+        topology, campaign,
+        make_summariser(summaries_, document_.loaded(), topology, controls_->trim_options()));
+    show_view(current_view_ == View::exact ? View::summary : current_view_);
   } catch (const std::exception& error) {
-    Q_EMIT say(told(error.what()));
+    Q_EMIT status_message(translate_message(error.what()));
   }
 }
 
-void ResultsPage::show_result(const std::shared_ptr<const RunResult>& result, bool final) {
-  const bool is_first = !answer_.result;
-  answer_.result = as_counted_ = result;
-  if (final) {
-    answer_.summaries = summaries_;
-    if (summaries_->for_people) answer_.result = summaries_->for_people;
+void ResultsPage::on_result(const std::shared_ptr<const RunResult>& result, bool is_final) {
+  const bool is_first = !snapshot_.result;
+  snapshot_.result = raw_result_ = result;
+  if (is_final) {
+    snapshot_.summaries = summaries_;
+    if (summaries_->display_result) snapshot_.result = summaries_->display_result;
   }
   if (is_first) {
-    const QSignalBlocker quiet(services_);
-    for (const ServiceEstimates& s : result->estimates.services) services_->addItem(text(s.name));
+    const QSignalBlocker blocker(service_box_);
+    for (const ServiceEstimates& s : result->estimates.services)
+      service_box_->addItem(to_qstring(s.name));
   }
-  if (is_first || final) {
-    show_answer();
-  } else if (!renewal_.isActive()) {
-    renewal_.start();
+  if (is_first || is_final) {
+    update_view();
+  } else if (!refresh_timer_.isActive()) {
+    refresh_timer_.start();
   }
-  if (final) Q_EMIT finished();
+  if (is_final) Q_EMIT finished();
 }
 
-void ResultsPage::show_age() {
-  const auto now = document_.topology();
-  stale_->setText(
-      !answer_.result                      ? QString()
-      : !now || now->input_hash != from_   ? tr("The topology has changed since: start again.")
-      : controls_->question() != question_ ? tr("The settings have changed since: start again.")
-                                           : QString());
-  stale_->setVisible(!stale_->text().isEmpty());
-  answer_.why_old = stale_->text();
-  Q_EMIT answer_changed();
+void ResultsPage::update_stale_notice() {
+  const auto current_topology = document_.topology();
+  stale_label_->setText(!snapshot_.result ? QString()
+                        : !current_topology || current_topology->input_hash != simulated_hash_
+                            ? tr("The topology has changed since: start again.")
+                        : controls_->settings_key() != simulated_settings_
+                            ? tr("The settings have changed since: start again.")
+                            : QString());
+  stale_label_->setVisible(!stale_label_->text().isEmpty());
+  snapshot_.stale_reason = stale_label_->text();
+  Q_EMIT snapshot_changed();
 }
 
-/// Only the view that is looked at is renewed.
-void ResultsPage::show_answer() {
-  report_->setEnabled(answer_.is_known() && answer_.summary() != nullptr);
-  renewal_.stop();
-  views_.button(static_cast<int>(view_))->setChecked(true);
-  services_->setVisible(services_->count() > 1);
-  controls_->show_state();
-  const bool is_running = job_.state() != RunJob::State::idle;
-  if (!answer_.result && !is_running && document_.topology()) answer_.drawn = document_.drawn();
-  show_age();
-  const bool is_drawing = view_ >= View::shares && view_ <= View::plain;
-  stack_->setCurrentIndex(is_drawing ? 1 : std::max(0, static_cast<int>(view_) - 3));
-  if (!isVisible() && !answer_.summaries) return;
-  if (is_drawing) {
-    drawing_->show_answer(answer_, static_cast<ResultDrawing::Shows>(static_cast<int>(view_) - 1));
-  } else if (view_ == View::charts) {
-    charts_->show_charts(charts());
-  } else if (view_ == View::figures) {
-    show_figures(*numbers_,
-                 answer_.is_known() ? figures_of(as_counted_->estimates) : std::vector<Figure>{});
+/// Refreshes the summary and the current view. Other views are refreshed when they are selected.
+void ResultsPage::update_view() {
+  report_button_->setEnabled(snapshot_.has_estimates() && snapshot_.summary() != nullptr);
+  refresh_timer_.stop();
+  view_buttons_.button(static_cast<int>(current_view_))->setChecked(true);
+  service_box_->setVisible(service_box_->count() > 1);
+  controls_->update_state();
+  const bool is_running = job_.state() != SimulationJob::State::idle;
+  if (!snapshot_.result && !is_running && document_.topology())
+    snapshot_.diagram_content = document_.diagram_content();
+  update_stale_notice();
+  const bool is_diagram_view =
+      current_view_ >= View::downtime_shares && current_view_ <= View::diagram;
+  view_stack_->setCurrentIndex(is_diagram_view ? 1
+                                               : std::max(0, static_cast<int>(current_view_) - 3));
+  if (!isVisible() && !snapshot_.summaries) return;
+  if (is_diagram_view) {
+    drawing_->show_snapshot(
+        snapshot_, static_cast<ResultDrawing::ResultOverlay>(static_cast<int>(current_view_) - 1));
+  } else if (current_view_ == View::charts) {
+    chart_grid_->show_charts(charts());
+  } else if (current_view_ == View::estimates) {
+    populate_estimates_table(*estimates_table_, snapshot_.has_estimates()
+                                                    ? flatten_estimates(raw_result_->estimates)
+                                                    : std::vector<NamedEstimate>{});
   }
-  summary_->show_poster([answer = answer_, is_running](Poster& poster) {
-    if (answer.is_known()) return compose_result(poster, answer);
+  summary_view_->set_composer([snapshot = snapshot_, is_running](PaintedPage& page) {
+    if (snapshot.has_estimates()) return compose_result_summary(page, snapshot);
     if (is_running) return;
     const double y =
-        poster.write(tr("How many nines will it have?"), {TypeSize::sentence}, {}, poster.width())
+        page.add_text(tr("How many nines will it have?"), {FontSize::headline}, {}, page.width())
             .bottom();
-    poster.write(tr("Press Run. nines simulates thousands of years of the design, and tells how "
-                    "long it is down and why."),
-                 {TypeSize::room, &Theme::faint}, {0, y + kSpace}, poster.width());
+    page.add_text(tr("Press Run. nines simulates thousands of years of the design, and tells how "
+                     "long it is down and why."),
+                  {FontSize::large, &Theme::muted_text}, {0, y + kSpacing}, page.width());
   });
 }
 
-/// How the estimate converged comes last.
+/// Returns the charts of the selected service, with the convergence chart last.
 std::vector<Chart> ResultsPage::charts() const {
-  std::vector<Chart> all =
-      answer_.is_known() ? charts_of(*answer_.result, answer_.service) : std::vector<Chart>{};
-  std::stable_partition(all.begin(), all.end(),
-                        [](const Chart& chart) { return chart.key != "convergence"; });
-  return all;
+  std::vector<Chart> result_charts =
+      snapshot_.has_estimates() ? make_result_charts(*snapshot_.result, snapshot_.service_index)
+                                : std::vector<Chart>{};
+  std::stable_partition(result_charts.begin(), result_charts.end(),
+                        [](const Chart& chart) { return chart.file_stem != "convergence"; });
+  return result_charts;
 }
 
 void ResultsPage::solve_exactly() {
   show_view(View::exact);
-  exact_->start();
+  exact_view_->start();
 }
 
 void ResultsPage::save_report(const QString& path) {
-  if (path.isEmpty() || !answer_.is_known() || answer_.summary() == nullptr) return;
-  Q_EMIT say(tr("Writing the report…"));
-  reporting_.start([this, path, answer = answer_, summary = *answer_.summary(), loaded = loaded_,
-                    trim = trim_, language = language_of_window()](const std::atomic<bool>&) {
+  if (path.isEmpty() || !snapshot_.has_estimates() || snapshot_.summary() == nullptr) return;
+  Q_EMIT status_message(tr("Writing the report…"));
+  report_task_.start([this, path, snapshot = snapshot_, summary = *snapshot_.summary(),
+                      loaded = simulated_design_, trim = trim_options_,
+                      language = ui_language()](const std::atomic<bool>&) {
     const LoadedStudy study =
-        cli::run_as_study(*loaded, loaded->source.text(), answer.result->campaign, trim, "");
-    cli::Drawing figures({"--run", study.study ? study.study->label(0) : ""},
-                         charted_bytes(*answer.result));
-    cli::write_output(
-        utf8(path), cli::run_report_html(study, answer.report(), summary, language, &figures, ""));
-    return [this, path] { Q_EMIT say(tr("Saved %1.").arg(path)); };
+        report::run_as_study(*loaded, loaded->source.text(), snapshot.result->campaign, trim, "");
+    report::ChartRenderer chart_renderer({"--run", study.study ? study.study->label(0) : ""},
+                                         serialize_chart_data(*snapshot.result));
+    report::write_output(to_utf8(path), report::run_report_html(study, snapshot.report(), summary,
+                                                                language, &chart_renderer, ""));
+    return [this, path] { Q_EMIT status_message(tr("Saved %1.").arg(path)); };
   });
 }
 
-void ResultsPage::save_all(QWidget* over) {
-  const std::vector<Chart> all = charts();
-  if (all.empty()) {
-    Q_EMIT say(tr("There is no result yet."));
+void ResultsPage::save_all_charts(QWidget* dialog_parent) {
+  const std::vector<Chart> result_charts = charts();
+  if (result_charts.empty()) {
+    Q_EMIT status_message(tr("There is no result yet."));
     return;
   }
-  const QString folder = QFileDialog::getExistingDirectory(over, tr("Folder for charts and data"));
+  const QString folder =
+      QFileDialog::getExistingDirectory(dialog_parent, tr("Folder for charts and data"));
   if (folder.isEmpty()) return;
   try {
-    for (const Chart& chart : all) {
-      for (const char* ending : {".png", ".svg", ".pdf", ".csv"}) {
-        save_chart(chart, theme_of(palette()), folder + "/" + text(chart.key) + ending);
+    for (const Chart& chart : result_charts) {
+      for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
+        save_chart(chart, theme_of(palette()),
+                   folder + "/" + to_qstring(chart.file_stem) + extension);
       }
     }
-    Q_EMIT say(tr("Charts saved: %1.").arg(all.size()));
+    Q_EMIT status_message(tr("Charts saved: %1.").arg(result_charts.size()));
   } catch (const std::exception& error) {
-    QMessageBox::warning(over, tr("Save charts"), text(error.what()));
+    QMessageBox::warning(dialog_parent, tr("Save charts"), to_qstring(error.what()));
   }
 }
 

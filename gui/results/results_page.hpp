@@ -1,4 +1,7 @@
-// Results: starts a run, and shows what it says while it says it.
+// The Results page: starts a simulation and shows its estimates as they come in.
+//
+// Start reading this folder here. result_snapshot.hpp holds the data that the page's views share;
+// result_summary.hpp lays out the default view.
 #pragma once
 
 #include <QButtonGroup>
@@ -17,40 +20,42 @@ class ResultsPage final : public QWidget {
  public:
   enum class View : unsigned char {
     summary,
-    shares,
-    single_points,
+    downtime_shares,
+    spofs,
     load,
-    plain,
+    diagram,
     charts,
-    figures,
+    estimates,
     exact
   };
   explicit ResultsPage(Document& document, QWidget* parent = nullptr);
 
   void start();
-  /// The same with other settings: for lessons.
+  /// Sets the run controls to these values and starts the simulation. Lessons use this.
   void start(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
   void solve_exactly();
   void show_view(View view);
-  /// A class sees the result alone.
-  void show_controls(bool shown) { bar_->setVisible(shown); }
-  RunJob& job() { return job_; }
-  const Answer& answer() const { return answer_; }
-  /// As the runs gave it: for files that programs read.
-  std::shared_ptr<const RunResult> result() const { return answer_.result ? as_counted_ : nullptr; }
-  const Poster& poster() const { return summary_->poster(); }
+  /// Shows or hides the toolbar, which is hidden while presenting.
+  void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
+  SimulationJob& job() { return job_; }
+  const ResultSnapshot& snapshot() const { return snapshot_; }
+  /// Returns the result without averaging over symmetric components, for JSON and CSV export.
+  std::shared_ptr<const RunResult> raw_result() const {
+    return snapshot_.result ? raw_result_ : nullptr;
+  }
+  const PaintedPage& summary_page() const { return summary_view_->page(); }
   ResultDrawing& drawing() const { return *drawing_; }
-  QTableWidget* numbers() const { return numbers_; }
+  QTableWidget* estimates_table() const { return estimates_table_; }
   std::vector<Chart> charts() const;
-  QString exact_note() const { return exact_->note(); }
-  void save_all(QWidget* over);
-  /// The page of `nines run --report`, made in the background.
+  QString exact_note() const { return exact_view_->note(); }
+  void save_all_charts(QWidget* dialog_parent);
+  /// Writes the HTML report of `nines run --report` to `path`, in the background.
   void save_report(const QString& path);
-  bool is_reporting() const { return reporting_.running(); }
+  bool is_writing_report() const { return report_task_.is_running(); }
 
  Q_SIGNALS:
-  void say(const QString& text);
-  void answer_changed();
+  void status_message(const QString& text);
+  void snapshot_changed();
   void finished();
 
  protected:
@@ -58,37 +63,37 @@ class ResultsPage final : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
-  QWidget* make_bar();
-  void show_result(const std::shared_ptr<const RunResult>& result, bool final);
-  void show_answer();
-  void show_age();
+  QWidget* make_toolbar();
+  void on_result(const std::shared_ptr<const RunResult>& result, bool is_final);
+  void update_view();
+  void update_stale_notice();
 
   Document& document_;
-  RunJob job_;
-  Task reporting_;
-  Texts texts_;
-  Answer answer_;
-  std::shared_ptr<const RunResult> as_counted_;
-  std::shared_ptr<Summaries> summaries_;  ///< the thread of the runs writes them
-  std::string from_;                      ///< input hash of the document that was simulated
-  QString question_;                      ///< and the settings
-  std::shared_ptr<const Loaded> loaded_;  ///< what was simulated
-  Trim trim_;
-  View view_ = View::summary;
-  QTimer renewal_;
+  SimulationJob job_;
+  BackgroundTask report_task_;
+  Retranslator retranslator_;
+  ResultSnapshot snapshot_;
+  std::shared_ptr<const RunResult> raw_result_;
+  std::shared_ptr<FinalSummaries> summaries_;  ///< written by the worker thread
+  std::string simulated_hash_;                 ///< `input_hash` of the simulated document
+  QString simulated_settings_;
+  std::shared_ptr<const LoadResult> simulated_design_;
+  TrimOptions trim_options_;
+  View current_view_ = View::summary;
+  QTimer refresh_timer_;
 
-  QButtonGroup views_;
-  QWidget* bar_;
-  QComboBox* services_ = nullptr;
-  QPushButton* report_ = nullptr;
+  QButtonGroup view_buttons_;
+  QWidget* toolbar_;
+  QComboBox* service_box_ = nullptr;
+  QPushButton* report_button_ = nullptr;
   RunControls* controls_;
-  Caption* stale_;
-  QStackedWidget* stack_;
-  PosterView* summary_;
+  ThemedLabel* stale_label_;
+  QStackedWidget* view_stack_;
+  PaintedPageView* summary_view_;
   ResultDrawing* drawing_;
-  ChartGrid* charts_;
-  QTableWidget* numbers_;
-  ExactView* exact_;
+  ChartGrid* chart_grid_;
+  QTableWidget* estimates_table_;
+  ExactView* exact_view_;
 };
 
 }  // namespace nines::gui

@@ -7,140 +7,146 @@
 
 #include "engine/base/cores.hpp"
 #include "gui/style/flow_layout.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
 
-RunControls::RunControls(RunJob& job, const Answer& answer) : job_(job), answer_(answer) {
-  settings_ = make_settings();
-  settings_->hide();
-  pause_ = make_button(ButtonRole::usual, "pause");
-  stop_ = make_button(ButtonRole::usual, "stop");
-  progress_ = new QProgressBar;
-  progress_->setRange(0, 1000);
-  progress_->setTextVisible(false);
-  progress_->setFixedHeight(4);
-  left_ = new Caption(TypeSize::text, Weight::usual, &Theme::faint);
-  running_ = new QWidget;
-  auto* row = new QHBoxLayout(running_);
-  row->setContentsMargins(0, kSpace, 0, 0);
-  row->addWidget(left_);
-  row->addWidget(progress_, 1);
-  row->addWidget(pause_);
-  row->addWidget(stop_);
+RunControls::RunControls(SimulationJob& job, const ResultSnapshot& snapshot)
+    : job_(job), snapshot_(snapshot) {
+  settings_row_ = make_settings_row();
+  settings_row_->hide();
+  pause_button_ = make_button(ButtonRole::normal, "pause");
+  stop_button_ = make_button(ButtonRole::normal, "stop");
+  progress_bar_ = new QProgressBar;
+  progress_bar_->setRange(0, 1000);
+  progress_bar_->setTextVisible(false);
+  progress_bar_->setFixedHeight(4);
+  progress_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
+  progress_row_ = new QWidget;
+  auto* row = new QHBoxLayout(progress_row_);
+  row->setContentsMargins(0, kSpacing, 0, 0);
+  row->addWidget(progress_label_);
+  row->addWidget(progress_bar_, 1);
+  row->addWidget(pause_button_);
+  row->addWidget(stop_button_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
-  layout->addWidget(settings_);
-  layout->addWidget(running_);
-  texts_.set([this] {
-    stop_->setText(tr("S&top"));
-    progress_->setAccessibleName(tr("Progress"));
-    show_state();
+  layout->addWidget(settings_row_);
+  layout->addWidget(progress_row_);
+  retranslator_.add([this] {
+    stop_button_->setText(tr("S&top"));
+    progress_bar_->setAccessibleName(tr("Progress"));
+    update_state();
   });
-  connect(pause_, &QPushButton::clicked, this,
-          [this] { job_.state() == RunJob::State::paused ? job_.go_on() : job_.pause(); });
-  connect(stop_, &QPushButton::clicked, &job_, &RunJob::stop);
-  connect(&job_, &RunJob::state_changed, this, &RunControls::show_state);
-  clock_.setInterval(250);
-  connect(&clock_, &QTimer::timeout, this, &RunControls::show_state);
+  connect(pause_button_, &QPushButton::clicked, this,
+          [this] { job_.state() == SimulationJob::State::paused ? job_.resume() : job_.pause(); });
+  connect(stop_button_, &QPushButton::clicked, &job_, &SimulationJob::stop);
+  connect(&job_, &SimulationJob::state_changed, this, &RunControls::update_state);
+  progress_timer_.setInterval(250);
+  connect(&progress_timer_, &QTimer::timeout, this, &RunControls::update_state);
 }
 
-QWidget* RunControls::make_settings() {
-  runs_ = new QSpinBox;
-  runs_->setRange(0, 2'000'000'000);  // 0: as many as it takes
-  runs_->setValue(0);
-  runs_->setGroupSeparatorShown(true);
-  runs_->setObjectName("runs");
-  horizon_ = new QLineEdit("1y");
-  horizon_->setMaximumWidth(120);
-  horizon_->setObjectName("horizon");
-  seed_ = new QSpinBox;
-  seed_->setRange(0, 2'000'000'000);
-  seed_->setValue(1);
-  untouched_ = new QCheckBox;
-  untouched_->setObjectName("untouched");
-  texts_.set([this] {
-    runs_->setSpecialValueText(tr("as needed"));
-    untouched_->setText(tr("as if nobody to&uched it"));
-    untouched_->setToolTip(tr("Without planned work, mistakes, surges and growth: failures alone"));
+QWidget* RunControls::make_settings_row() {
+  runs_box_ = new QSpinBox;
+  runs_box_->setRange(0, 2'000'000'000);  // 0: as many as needed
+  runs_box_->setValue(0);
+  runs_box_->setGroupSeparatorShown(true);
+  runs_box_->setObjectName("runs");
+  horizon_edit_ = new QLineEdit("1y");
+  horizon_edit_->setMaximumWidth(120);
+  horizon_edit_->setObjectName("horizon");
+  seed_box_ = new QSpinBox;
+  seed_box_->setRange(0, 2'000'000'000);
+  seed_box_->setValue(1);
+  failures_only_box_ = new QCheckBox;
+  failures_only_box_->setObjectName("untouched");
+  retranslator_.add([this] {
+    runs_box_->setSpecialValueText(tr("as needed"));
+    failures_only_box_->setText(tr("as if nobody to&uched it"));
+    failures_only_box_->setToolTip(
+        tr("Without planned work, mistakes, surges and growth: failures alone"));
   });
-  start_ = make_button(ButtonRole::outline, "start");
+  start_button_ = make_button(ButtonRole::outline, "start");
   auto* settings = new QWidget;
-  auto* bar = new FlowLayout;
-  auto* around = new QVBoxLayout(settings);
-  around->setContentsMargins(0, kSpace, 0, 0);
-  around->addLayout(bar);
-  const auto labelled = [&](QWidget* widget, const std::function<QString()>& name) {
+  auto* flow = new FlowLayout;
+  auto* layout = new QVBoxLayout(settings);
+  layout->setContentsMargins(0, kSpacing, 0, 0);
+  layout->addLayout(flow);
+  const auto add_labelled = [&](QWidget* widget, const std::function<QString()>& name) {
     auto* label = new QLabel;
     label->setBuddy(widget);
-    texts_.set([label, widget, name] {
+    retranslator_.add([label, widget, name] {
       label->setText(name());
       widget->setAccessibleName(name().remove('&'));
     });
-    bar->addWidget(label);
-    bar->addWidget(widget);
+    flow->addWidget(label);
+    flow->addWidget(widget);
   };
-  labelled(runs_, [] { return tr("&Runs"); });
-  labelled(horizon_, [] { return tr("of"); });
-  labelled(seed_, [] { return tr("see&d"); });
-  bar->addWidget(untouched_);
-  bar->addWidget(start_);
-  texts_.set([this] { start_->setText(tr("&Start")); });
-  connect(start_, &QPushButton::clicked, this, &RunControls::start_asked);
-  connect(untouched_, &QCheckBox::toggled, this, &RunControls::question_changed);
-  connect(horizon_, &QLineEdit::textChanged, this, &RunControls::question_changed);
+  add_labelled(runs_box_, [] { return tr("&Runs"); });
+  add_labelled(horizon_edit_, [] { return tr("of"); });
+  add_labelled(seed_box_, [] { return tr("see&d"); });
+  flow->addWidget(failures_only_box_);
+  flow->addWidget(start_button_);
+  retranslator_.add([this] { start_button_->setText(tr("&Start")); });
+  connect(start_button_, &QPushButton::clicked, this, &RunControls::start_requested);
+  connect(failures_only_box_, &QCheckBox::toggled, this, &RunControls::settings_changed);
+  connect(horizon_edit_, &QLineEdit::textChanged, this, &RunControls::settings_changed);
   return settings;
 }
 
 void RunControls::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) texts_.again();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   QWidget::changeEvent(event);
 }
 
-void RunControls::show_settings(bool shown) { settings_->setVisible(shown); }
+void RunControls::set_settings_visible(bool visible) { settings_row_->setVisible(visible); }
 
-Campaign RunControls::campaign(const Topology& topology) const {
-  Campaign campaign = campaign_for(topology);
-  campaign.sampling = runs_->value() == 0 ? Sampling::as_needed : Sampling::fixed;
-  if (runs_->value() != 0) campaign.runs = static_cast<std::uint64_t>(runs_->value());
-  campaign.seed = static_cast<std::uint64_t>(seed_->value());
-  const Parsed<double> horizon =
-      parse_quantity(horizon_->text().toStdString(), Dimension::duration);
+Campaign RunControls::make_campaign(const Topology& topology) const {
+  Campaign campaign = default_campaign(topology);
+  campaign.sampling = runs_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed;
+  if (runs_box_->value() != 0) campaign.runs = static_cast<std::uint64_t>(runs_box_->value());
+  campaign.seed = static_cast<std::uint64_t>(seed_box_->value());
+  const ParseResult<double> horizon =
+      parse_quantity(horizon_edit_->text().toStdString(), Dimension::duration);
   if (!horizon.value || !(*horizon.value > 0)) {
     throw std::runtime_error(
-        tr("\"%1\" is no horizon: write 1y, 90d or 12h").arg(horizon_->text()).toStdString());
+        tr("\"%1\" is no horizon: write 1y, 90d or 12h").arg(horizon_edit_->text()).toStdString());
   }
   campaign.horizon_s = *horizon.value;
-  // One core is left for the window.
+  // Leave one core for the GUI thread.
   campaign.threads = std::max(1U, usable_cores() - 1);
   return campaign;
 }
 
-void RunControls::set(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
-  runs_->setValue(static_cast<int>(runs));
-  horizon_->setText(horizon);
-  seed_->setValue(static_cast<int>(seed));
+void RunControls::set_settings(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
+  runs_box_->setValue(static_cast<int>(runs));
+  horizon_edit_->setText(horizon);
+  seed_box_->setValue(static_cast<int>(seed));
 }
 
-void RunControls::show_state() {
-  const RunJob::State state = job_.state();
-  const bool idle = state == RunJob::State::idle;
-  start_->setEnabled(idle);
-  running_->setVisible(!idle);
-  idle ? clock_.stop() : clock_.start();
-  pause_->setText(state == RunJob::State::paused ? tr("Go o&n") : tr("&Pause"));
-  const RunResult* const result = answer_.result.get();
-  const double done = result != nullptr ? static_cast<double>(result->outcome.summary.runs) : 0.0;
-  const double all = result != nullptr ? static_cast<double>(result->campaign.runs) : 1.0;
-  progress_->setValue(static_cast<int>(1000.0 * std::min(1.0, done / all)));
-  const bool goes_on = done >= all;  // nobody knows how long
-  left_->setText(done == 0                        ? tr("compiling…")
-                 : state == RunJob::State::paused ? tr("paused at %1 runs").arg(whole(done))
-                 : goes_on                        ? tr("%1 runs").arg(whole(done))
-                                                  : tr("%1 runs, %2 left")
-                                 .arg(whole(done), duration(job_.spent_s() * (all - done) / done)));
+void RunControls::update_state() {
+  const SimulationJob::State state = job_.state();
+  const bool is_idle = state == SimulationJob::State::idle;
+  start_button_->setEnabled(is_idle);
+  progress_row_->setVisible(!is_idle);
+  is_idle ? progress_timer_.stop() : progress_timer_.start();
+  pause_button_->setText(state == SimulationJob::State::paused ? tr("Go o&n") : tr("&Pause"));
+  const RunResult* const result = snapshot_.result.get();
+  const double runs_done =
+      result != nullptr ? static_cast<double>(result->outcome.summary.runs) : 0.0;
+  const double runs_planned = result != nullptr ? static_cast<double>(result->campaign.runs) : 1.0;
+  progress_bar_->setValue(static_cast<int>(1000.0 * std::min(1.0, runs_done / runs_planned)));
+  const bool end_is_unknown = runs_done >= runs_planned;
+  progress_label_->setText(
+      runs_done == 0                          ? tr("compiling…")
+      : state == SimulationJob::State::paused ? tr("paused at %1 runs").arg(format_count(runs_done))
+      : end_is_unknown
+          ? tr("%1 runs").arg(format_count(runs_done))
+          : tr("%1 runs, %2 left")
+                .arg(format_count(runs_done),
+                     format_duration(job_.elapsed_s() * (runs_planned - runs_done) / runs_done)));
 }
 
 }  // namespace nines::gui

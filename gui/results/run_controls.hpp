@@ -1,4 +1,4 @@
-// The settings of a run, and while it goes on: how far it is, pause and stop.
+// The controls of a simulation: its settings, a progress bar, and buttons to pause and stop it.
 #pragma once
 
 #include <QCheckBox>
@@ -7,53 +7,53 @@
 #include <QSpinBox>
 #include <QTimer>
 
-#include "gui/results/answer.hpp"
+#include "gui/results/result_snapshot.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/texts.hpp"
 
 namespace nines::gui {
 
 class RunControls final : public QWidget {
   Q_OBJECT
  public:
-  RunControls(RunJob& job, const Answer& answer);
+  RunControls(SimulationJob& job, const ResultSnapshot& snapshot);
 
-  /// Throws std::runtime_error if a setting cannot be read.
-  Campaign campaign(const Topology& topology) const;
-  Trim trim() const { return {.untouched = untouched_->isChecked()}; }
-  /// The settings that change what a result means, as a text.
-  QString question() const {
-    return horizon_->text() + (untouched_->isChecked() ? " untouched" : "");
+  /// Returns a campaign with the current settings. Throws std::runtime_error on an invalid horizon.
+  Campaign make_campaign(const Topology& topology) const;
+  TrimOptions trim_options() const { return {.failures_only = failures_only_box_->isChecked()}; }
+  /// Returns a string that changes whenever a setting changes that makes a result stale.
+  QString settings_key() const {
+    return horizon_edit_->text() + (failures_only_box_->isChecked() ? " untouched" : "");
   }
-  void set(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
-  void show_settings(bool shown);
-  void show_state();
+  void set_settings(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
+  void set_settings_visible(bool visible);
+  void update_state();
 
  Q_SIGNALS:
-  void start_asked();
-  void question_changed();
+  void start_requested();
+  void settings_changed();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  QWidget* make_settings();
+  QWidget* make_settings_row();
 
-  RunJob& job_;
-  const Answer& answer_;
-  Texts texts_;
-  QTimer clock_;
-  QWidget* settings_;
-  QWidget* running_;
-  QSpinBox* runs_ = nullptr;
-  QLineEdit* horizon_ = nullptr;
-  QSpinBox* seed_ = nullptr;
-  QCheckBox* untouched_ = nullptr;
-  QPushButton* start_ = nullptr;
-  QPushButton* pause_;
-  QPushButton* stop_;
-  QProgressBar* progress_;
-  Caption* left_;
+  SimulationJob& job_;
+  const ResultSnapshot& snapshot_;
+  Retranslator retranslator_;
+  QTimer progress_timer_;
+  QWidget* settings_row_;
+  QWidget* progress_row_;
+  QSpinBox* runs_box_ = nullptr;
+  QLineEdit* horizon_edit_ = nullptr;
+  QSpinBox* seed_box_ = nullptr;
+  QCheckBox* failures_only_box_ = nullptr;
+  QPushButton* start_button_ = nullptr;
+  QPushButton* pause_button_;
+  QPushButton* stop_button_;
+  QProgressBar* progress_bar_;
+  ThemedLabel* progress_label_;
 };
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// Structure: single points of failure, cut sets and importance, lit up on the canvas.
+// A panel that lists single points of failure, cut sets and importance, and marks the canvas.
 #pragma once
 
 #include <QCheckBox>
@@ -8,7 +8,7 @@
 #include <QTableWidget>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/style/texts.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -20,37 +20,37 @@ class StructurePanel final : public QWidget {
 
   void start();
   void clear();
-  bool running() const { return task_.running(); }
-  const std::vector<Structure>& structures() const { return found_; }
-  QTableWidget* cuts() const { return cuts_; }
-  enum class Show : unsigned char { points, cuts, importance };
-  void show_on_canvas(Show what);
+  bool is_running() const { return task_.is_running(); }
+  const std::vector<StructuralAnalysis>& analyses() const { return analyses_; }
+  QTableWidget* table() const { return table_; }
+  enum class StructureOverlay : unsigned char { spofs, cut_sets, importance };
+  void show_on_canvas(StructureOverlay overlay);
 
  Q_SIGNALS:
-  void say(const QString& text);
+  void status_message(const QString& text);
   void finished();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  void show_found();
-  void mark();
-  const Structure* now() const;
+  void update_table();
+  void update_marks();
+  const StructuralAnalysis* current_analysis() const;
 
   Document& document_;
   CanvasScene& scene_;
-  Task task_;
-  Texts texts_;
-  std::vector<Structure> found_;
-  Show show_ = Show::points;
-  bool marking_ = false;
+  BackgroundTask task_;
+  Retranslator retranslator_;
+  std::vector<StructuralAnalysis> analyses_;
+  StructureOverlay overlay_ = StructureOverlay::spofs;
+  bool is_marking_ = false;
 
-  QPushButton* start_;
-  QComboBox* what_;
-  QComboBox* services_;
-  QLabel* note_;
-  QTableWidget* cuts_;
+  QPushButton* start_button_;
+  QComboBox* overlay_box_;
+  QComboBox* service_box_;
+  QLabel* note_label_;
+  QTableWidget* table_;
 };
 
 }  // namespace nines::gui

@@ -8,226 +8,232 @@
 #include <QFileInfo>
 #include <QVBoxLayout>
 
-#include "gui/start/library_view.hpp"
+#include "gui/start/library_preview.hpp"
 #include "gui/style/flow_layout.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "gui/style/words.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
 namespace {
 
-constexpr int kWidest = 1040;
-constexpr QSize kWay{248, 80};
-constexpr QSize kExample{336, 288};
-constexpr int kFoot = 80;  // of an example, below its picture
+constexpr int kMaxContentWidth = 1040;
+constexpr QSize kActionCardSize{248, 80};
+constexpr QSize kExampleCardSize{336, 288};
+constexpr int kCardFooterHeight = 80;
 
-void compose_recent(Poster& poster, const QModelIndex& row) {
+void compose_recent_row(PaintedPage& page, const QModelIndex& row) {
   const QFileInfo file(row.data(Qt::UserRole).toString());
-  const double third = poster.width() / 3;
-  const Poster::Ink soft{TypeSize::text, &Theme::faint};
-  const auto cut = [](const QString& words, double width) {
-    return QFontMetricsF(font_of(TypeSize::text))
-        .elidedText(words, Qt::ElideMiddle, width - kSpace);
+  const double column_width = page.width() / 3;
+  const PaintedPage::TextStyle muted_style{FontSize::body, &Theme::muted_text};
+  const auto elide = [](const QString& text, double width) {
+    return QFontMetricsF(base_font(FontSize::body))
+        .elidedText(text, Qt::ElideMiddle, width - kSpacing);
   };
-  poster.rule({-kSpace, -6}, poster.width() + 2 * kSpace);
-  poster.write(cut(file.fileName(), third), file.exists() ? Poster::Ink{} : soft, {}, third);
+  page.add_rule({-kSpacing, -6}, page.width() + 2 * kSpacing);
+  page.add_text(elide(file.fileName(), column_width),
+                file.exists() ? PaintedPage::TextStyle{} : muted_style, {}, column_width);
   const QString home = QDir::homePath() + "/";
   const QString folder =
       file.filePath().startsWith(home) ? "~" + file.path().mid(home.size() - 1) : file.path();
-  poster.write(cut(QDir::toNativeSeparators(folder), third), soft, {third, 0}, third);
-  poster.write(file.exists() ? file.lastModified().date().toString(Qt::ISODate)
-                             : StartPage::tr("not found; a click removes it"),
-               soft, {2 * third, 0}, third);
+  page.add_text(elide(QDir::toNativeSeparators(folder), column_width), muted_style,
+                {column_width, 0}, column_width);
+  page.add_text(file.exists() ? file.lastModified().date().toString(Qt::ISODate)
+                              : StartPage::tr("not found; a click removes it"),
+                muted_style, {2 * column_width, 0}, column_width);
 }
 
 }  // namespace
 
 StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
-  auto* question = new Caption(TypeSize::sentence);
-  question->setWordWrap(true);
-  auto* examples_title = new Caption(TypeSize::room, Weight::bold);
-  recent_title_ = new Caption(TypeSize::room, Weight::bold);
-  recent_ = new QListWidget;
-  recent_->setObjectName("recent");
-  recent_->setResizeMode(QListView::Adjust);
-  recent_->viewport()->setAutoFillBackground(false);
-  new PosterRows(compose_recent, *recent_);
-  column_ = new QWidget;
-  auto* column = new QVBoxLayout(column_);
-  column->setContentsMargins(0, 4 * kSpace, 0, 2 * kSpace);
-  column->setSpacing(kSpace);
-  column->addWidget(question);
-  column->addSpacing(kSpace);
-  column->addLayout(make_ways());
-  column->addSpacing(3 * kSpace);
+  auto* headline = new ThemedLabel(FontSize::headline);
+  headline->setWordWrap(true);
+  auto* examples_title = new ThemedLabel(FontSize::large, FontWeight::bold);
+  recent_title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
+  recent_list_ = new QListWidget;
+  recent_list_->setObjectName("recent");
+  recent_list_->setResizeMode(QListView::Adjust);
+  recent_list_->viewport()->setAutoFillBackground(false);
+  new PaintedRowDelegate(compose_recent_row, *recent_list_);
+  content_ = new QWidget;
+  auto* column = new QVBoxLayout(content_);
+  column->setContentsMargins(0, 4 * kSpacing, 0, 2 * kSpacing);
+  column->setSpacing(kSpacing);
+  column->addWidget(headline);
+  column->addSpacing(kSpacing);
+  column->addLayout(make_action_cards());
+  column->addSpacing(3 * kSpacing);
   column->addWidget(examples_title);
-  column->addLayout(make_examples());
-  column->addSpacing(2 * kSpace);
+  column->addLayout(make_example_cards());
+  column->addSpacing(2 * kSpacing);
   column->addWidget(recent_title_);
-  column->addWidget(recent_);
+  column->addWidget(recent_list_);
   column->addStretch();
   setFrameShape(QFrame::NoFrame);
   setWidgetResizable(true);
   setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   setWidget(new QWidget);
   widget()->setBackgroundRole(QPalette::AlternateBase);
-  auto* middle = new QHBoxLayout(widget());
-  middle->setContentsMargins(0, 0, 0, 0);
-  middle->addWidget(column_);
-  texts_.set([this, question, examples_title] {
-    question->setText(tr("How many nines will it have?"));
+  auto* centering_layout = new QHBoxLayout(widget());
+  centering_layout->setContentsMargins(0, 0, 0, 0);
+  centering_layout->addWidget(content_);
+  retranslator_.add([this, headline, examples_title] {
+    headline->setText(tr("How many nines will it have?"));
     recent_title_->setText(tr("Recent files"));
-    recent_->setAccessibleName(tr("Recent files"));
+    recent_list_->setAccessibleName(tr("Recent files"));
     examples_title->setText(tr("Or begin with an example"));
-    name_examples();
+    update_example_labels();
   });
   const auto open = [this](const QListWidgetItem* item) {
     const QString path = item->data(Qt::UserRole).toString();
-    QFileInfo::exists(path) ? Q_EMIT open_file(path) : Q_EMIT forget_file(path);
+    QFileInfo::exists(path) ? Q_EMIT open_file_requested(path) : Q_EMIT forget_file_requested(path);
   };
-  connect(recent_, &QListWidget::itemClicked, this, open);
-  connect(recent_, &QListWidget::itemActivated, this, open);
-  show_recent({});
+  connect(recent_list_, &QListWidget::itemClicked, this, open);
+  connect(recent_list_, &QListWidget::itemActivated, this, open);
+  set_recent_files({});
 }
 
-QLayout* StartPage::make_ways() {
-  auto* ways = new FlowLayout(2 * kSpace);
-  const auto add = [&](const char* action, const char* icon_name, QString (*words)(),
-                       QString (*more)()) {
-    const bool is_main = ways->count() == 0;
-    auto* card =
-        new Card(kWay, is_main ? Card::Fill::accent : Card::Fill::surface, [=](Poster& poster) {
-          const auto color = is_main ? &Theme::on_accent : &Theme::text;
-          add_icon(poster, icon_name, {16, 28, 24, 24}, color);
-          const double y = poster
-                               .write(words(), {TypeSize::text, color, Weight::bold}, {56, 21},
-                                      poster.width() - 60)
+QLayout* StartPage::make_action_cards() {
+  auto* cards = new FlowLayout(2 * kSpacing);
+  const auto add_card = [&](const char* action, const char* icon_name, QString (*title)(),
+                            QString (*subtitle)()) {
+    const bool is_primary = cards->count() == 0;
+    auto* card = new CardButton(
+        kActionCardSize, is_primary ? CardButton::Fill::accent : CardButton::Fill::surface,
+        [=](PaintedPage& page) {
+          const auto color = is_primary ? &Theme::on_accent : &Theme::text;
+          add_icon(page, icon_name, {16, 28, 24, 24}, color);
+          const double y = page.add_text(title(), {FontSize::body, color, FontWeight::bold},
+                                         {56, 21}, page.width() - 60)
                                .bottom();
-          poster.write(more(), {TypeSize::note, is_main ? color : &Theme::faint}, {56, y},
-                       poster.width() - 60);
+          page.add_text(subtitle(), {FontSize::caption, is_primary ? color : &Theme::muted_text},
+                        {56, y}, page.width() - 60);
         });
     card->setObjectName(QStringLiteral("begin-") + action);
-    texts_.set([card, words] { card->setText(words()); });
-    connect(card, &Card::clicked, this, [this, action] { Q_EMIT asked(action); });
-    ways->addWidget(card);
+    retranslator_.add([card, title] { card->setText(title()); });
+    connect(card, &CardButton::clicked, this, [this, action] { Q_EMIT action_requested(action); });
+    cards->addWidget(card);
   };
-  add(
+  add_card(
       "new", "new", [] { return tr("Draw a topology"); },
       [] { return tr("Start on an empty canvas"); });
-  add(
+  add_card(
       "open", "open", [] { return tr("Open a file"); },
       [] { return tr("A topology, as YAML or JSON"); });
-  add(
+  add_card(
       "import", "import", [] { return tr("Import a configuration"); },
       [] { return tr("A haproxy.cfg"); });
-  add(
+  add_card(
       "page-lessons", "lesson", [] { return tr("Take a lesson"); },
       [] { return tr("Guess, then watch it fail"); });
-  return ways;
+  return cards;
 }
 
-/// The same web site, from one machine to several layers.
-QLayout* StartPage::make_examples() {
-  auto* row = new FlowLayout(2 * kSpace);
+/// Creates the cards of three examples: the same web site, from one server to several tiers.
+QLayout* StartPage::make_example_cards() {
+  auto* row = new FlowLayout(2 * kSpacing);
   examples_ = {{"one-server", [] { return tr("One server"); }},
                {"active-standby", [] { return tr("Two servers, one takes over"); }},
                {"web-shop", [] { return tr("Web shop, two of everything"); }}};
   for (Example& example : examples_) {
-    example.card = new Card(kExample, Card::Fill::surface,
-                            [&example](Poster& poster) { compose(poster, example); });
+    example.card =
+        new CardButton(kExampleCardSize, CardButton::Fill::surface,
+                       [&example](PaintedPage& page) { compose_example(page, example); });
     example.card->setObjectName("example-" + example.name);
-    connect(example.card, &Card::clicked, this,
-            [this, name = example.name] { Q_EMIT open_topology(name); });
+    connect(example.card, &CardButton::clicked, this,
+            [this, name = example.name] { Q_EMIT open_topology_requested(name); });
     row->addWidget(example.card);
   }
   return row;
 }
 
-void StartPage::compose(Poster& poster, Example& example) {
-  const QRectF box(4, 4, kExample.width() - 8, kExample.height() - kFoot - 8);
-  if (example.picture.isNull())
-    example.picture = library_picture(example.name, poster.theme(), box.size().toSize());
-  poster.picture(box, [box, picture = example.picture](QPainter& painter) {
+void StartPage::compose_example(PaintedPage& page, Example& example) {
+  const QRectF box(4, 4, kExampleCardSize.width() - 8,
+                   kExampleCardSize.height() - kCardFooterHeight - 8);
+  if (example.thumbnail.isNull())
+    example.thumbnail = render_library_thumbnail(example.name, page.theme(), box.size().toSize());
+  page.add_picture(box, [box, thumbnail = example.thumbnail](QPainter& painter) {
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.drawPixmap(box, picture, picture.rect());
+    painter.drawPixmap(box, thumbnail, thumbnail.rect());
   });
-  const double y = kExample.height() - kFoot;
-  poster.rule({1, y}, poster.width() - 2);
-  const double below = poster
-                           .write(example.title(), {TypeSize::text, &Theme::text, Weight::bold},
-                                  {80, y + 14}, poster.width() - 88)
-                           .bottom();
+  const double y = kExampleCardSize.height() - kCardFooterHeight;
+  page.add_rule({1, y}, page.width() - 2);
+  const double title_bottom =
+      page.add_text(example.title(), {FontSize::body, &Theme::text, FontWeight::bold}, {80, y + 14},
+                    page.width() - 88)
+          .bottom();
   if (!example.unavailability) return;
-  poster.write(QString::number(-std::log10(*example.unavailability), 'f', 1), {TypeSize::sentence},
-               {16, y + 10}, 60);
-  poster.write(tr("nines"), {TypeSize::note, &Theme::faint}, {16, y + 46}, 60);
-  poster.write(tr("down %1 a year").arg(duration(std::round(*example.unavailability * kYear_s))),
-               {TypeSize::text, &Theme::faint}, {80, below}, poster.width() - 88);
+  page.add_text(QString::number(-std::log10(*example.unavailability), 'f', 1), {FontSize::headline},
+                {16, y + 10}, 60);
+  page.add_text(tr("nines"), {FontSize::caption, &Theme::muted_text}, {16, y + 46}, 60);
+  page.add_text(
+      tr("down %1 a year").arg(format_duration(std::round(*example.unavailability * kYear_s))),
+      {FontSize::body, &Theme::muted_text}, {80, title_bottom}, page.width() - 88);
 }
 
 void StartPage::changeEvent(QEvent* event) {
   const QEvent::Type type = event->type();
-  if (type == QEvent::LanguageChange) texts_.again();
+  if (type == QEvent::LanguageChange) retranslator_.retranslate();
   if (type == QEvent::LanguageChange || type == QEvent::PaletteChange ||
       type == QEvent::FontChange) {
-    for (Example& example : examples_) example.picture = {};
-    fit();
+    for (Example& example : examples_) example.thumbnail = {};
+    update_sizes();
   }
   QScrollArea::changeEvent(event);
 }
 
 void StartPage::resizeEvent(QResizeEvent* event) {
   QScrollArea::resizeEvent(event);
-  fit();
+  update_sizes();
 }
 
-void StartPage::fit() {
-  column_->setFixedWidth(
-      std::max(scaled(kExample.width()), std::min(scaled(kWidest), width() - 8 * kSpace)));
-  recent_->setFixedHeight(recent_->count() * scaled(kControlHeight) + 2);
+void StartPage::update_sizes() {
+  content_->setFixedWidth(std::max(scaled_px(kExampleCardSize.width()),
+                                   std::min(scaled_px(kMaxContentWidth), width() - 8 * kSpacing)));
+  recent_list_->setFixedHeight(recent_list_->count() * scaled_px(kControlHeight) + 2);
 }
 
 void StartPage::showEvent(QShowEvent* event) {
   QScrollArea::showEvent(event);
-  if (!examples_.front().unavailability && !task_.running()) simulate();
+  if (!examples_.front().unavailability && !task_.is_running()) simulate_examples();
 }
 
-void StartPage::show_recent(const QStringList& paths) {
-  recent_->clear();
+void StartPage::set_recent_files(const QStringList& paths) {
+  recent_list_->clear();
   for (const QString& path : paths) {
-    auto* item = new QListWidgetItem(QFileInfo(path).fileName(), recent_);
+    auto* item = new QListWidgetItem(QFileInfo(path).fileName(), recent_list_);
     item->setData(Qt::UserRole, path);
     item->setToolTip(QDir::toNativeSeparators(path));
   }
-  recent_title_->setVisible(recent_->count() > 0);
-  recent_->setVisible(recent_->count() > 0);
-  fit();
+  recent_title_->setVisible(recent_list_->count() > 0);
+  recent_list_->setVisible(recent_list_->count() > 0);
+  update_sizes();
 }
 
-void StartPage::simulate() {
+void StartPage::simulate_examples() {
   std::vector<std::string> names;
-  for (const Example& example : examples_) names.push_back(utf8(example.name));
+  for (const Example& example : examples_) names.push_back(to_utf8(example.name));
   task_.start([this, names](const std::atomic<bool>& cancelled) {
-    std::vector<double> found;
+    std::vector<double> unavailabilities;
     for (const std::string& name : names) {
-      const Loaded loaded = load_topology_file(library_path(name));
-      Campaign campaign = campaign_for(*loaded.topology);
+      const LoadResult loaded = load_topology_file(library_path(name));
+      Campaign campaign = default_campaign(*loaded.topology);
       campaign.sampling = Sampling::as_needed;
       campaign.interrupted = &cancelled;
       const Estimates estimates = nines::simulate(*loaded.topology, campaign).estimates;
-      if (cancelled) return Task::Done();
-      found.push_back(estimates.services.front().unavailability.value);
+      if (cancelled) return BackgroundTask::Completion();
+      unavailabilities.push_back(estimates.services.front().unavailability.value);
     }
-    return Task::Done([this, found] {
-      for (std::size_t i = 0; i < found.size(); ++i) examples_[i].unavailability = found[i];
-      name_examples();
+    return BackgroundTask::Completion([this, unavailabilities] {
+      for (std::size_t i = 0; i < unavailabilities.size(); ++i)
+        examples_[i].unavailability = unavailabilities[i];
+      update_example_labels();
     });
   });
 }
 
-void StartPage::name_examples() {
+void StartPage::update_example_labels() {
   for (const Example& example : examples_) {
     const QString nines = example.unavailability
                               ? QString::number(-std::log10(*example.unavailability), 'f', 1)

@@ -1,4 +1,5 @@
-// The first window: ways to begin, examples with their nines, and what was open lately.
+// The start page: action cards, example topologies with their nines, and recent files. Its
+// thumbnails come from library_preview.hpp.
 #pragma once
 
 #include <optional>
@@ -7,9 +8,9 @@
 #include <QListWidget>
 #include <QScrollArea>
 
-#include "gui/style/poster_controls.hpp"
+#include "gui/style/painted_controls.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/style/style.hpp"
-#include "gui/style/texts.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -18,15 +19,15 @@ class StartPage final : public QScrollArea {
   Q_OBJECT
  public:
   explicit StartPage(QWidget* parent = nullptr);
-  void show_recent(const QStringList& paths);
-  bool is_busy() const { return task_.running(); }
+  void set_recent_files(const QStringList& paths);
+  bool is_busy() const { return task_.is_running(); }
 
  Q_SIGNALS:
-  /// An action of the main window: "new", "open", "import", "page-lessons".
-  void asked(const QString& action);
-  void open_file(const QString& path);
-  void forget_file(const QString& path);
-  void open_topology(const QString& name);
+  /// Asks the main window to trigger one of its actions: "new", "open", "import" or "page-lessons".
+  void action_requested(const QString& action_name);
+  void open_file_requested(const QString& path);
+  void forget_file_requested(const QString& path);
+  void open_topology_requested(const QString& name);
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -37,23 +38,23 @@ class StartPage final : public QScrollArea {
   struct Example {
     QString name;
     QString (*title)() = nullptr;
-    Card* card = nullptr;
-    QPixmap picture = {};
-    std::optional<double> unavailability = {};  ///< once it has been simulated
+    CardButton* card = nullptr;
+    QPixmap thumbnail = {};
+    std::optional<double> unavailability = {};  ///< nullopt until simulated
   };
-  QLayout* make_ways();
-  QLayout* make_examples();
-  static void compose(Poster& poster, Example& example);
-  void simulate();
-  void name_examples();
-  void fit();
+  QLayout* make_action_cards();
+  QLayout* make_example_cards();
+  static void compose_example(PaintedPage& page, Example& example);
+  void simulate_examples();
+  void update_example_labels();
+  void update_sizes();
 
-  Texts texts_;
-  Task task_;
+  Retranslator retranslator_;
+  BackgroundTask task_;
   std::vector<Example> examples_;
-  QWidget* column_;
-  Caption* recent_title_;
-  QListWidget* recent_;
+  QWidget* content_;
+  ThemedLabel* recent_title_;
+  QListWidget* recent_list_;
 };
 
 }  // namespace nines::gui

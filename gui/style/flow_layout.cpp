@@ -19,17 +19,17 @@ QLayoutItem* FlowLayout::takeAt(int i) {
 }
 
 QSize FlowLayout::minimumSize() const {
-  QSize least;
-  for (const QLayoutItem* item : items_) least = least.expandedTo(item->minimumSize());
-  return least;
+  QSize size;
+  for (const QLayoutItem* item : items_) size = size.expandedTo(item->minimumSize());
+  return size;
 }
 
 QSize FlowLayout::sizeHint() const {
   QSize size(0, 0);
   for (const QLayoutItem* item : items_) {
     if (item->isEmpty()) continue;
-    const QSize own = item->sizeHint();
-    size = {size.width() + own.width() + gap_, std::max(size.height(), own.height())};
+    const QSize item_size = item->sizeHint();
+    size = {size.width() + item_size.width() + gap_, std::max(size.height(), item_size.height())};
   }
   return size;
 }
@@ -39,34 +39,35 @@ void FlowLayout::setGeometry(const QRect& rect) {
   arrange(rect, true);
 }
 
-int FlowLayout::arrange(const QRect& rect, bool move) const {
+int FlowLayout::arrange(const QRect& rect, bool apply_geometry) const {
   int x = rect.x();
   int y = rect.y();
-  int row = 0;  // its height
-  std::vector<std::pair<QLayoutItem*, QRect>> placed;
+  int row_height = 0;
+  std::vector<std::pair<QLayoutItem*, QRect>> row_items;
   const auto end_row = [&] {
-    for (const auto& [item, at] : placed) {
-      if (move) item->setGeometry(at.translated(0, (row - at.height()) / 2));
+    for (const auto& [item, geometry] : row_items) {
+      if (apply_geometry)
+        item->setGeometry(geometry.translated(0, (row_height - geometry.height()) / 2));
     }
-    placed.clear();
+    row_items.clear();
   };
   for (QLayoutItem* item : items_) {
-    if (right_from_ < items_.size() && item == items_[right_from_])
+    if (first_right_aligned_ < items_.size() && item == items_[first_right_aligned_])
       x += std::max(0, rect.width() + gap_ - sizeHint().width());
     if (item->isEmpty()) continue;
     const QSize size = item->sizeHint().expandedTo(item->minimumSize());
-    if (!placed.empty() && x + size.width() > rect.x() + rect.width()) {
+    if (!row_items.empty() && x + size.width() > rect.x() + rect.width()) {
       end_row();
       x = rect.x();
-      y += row + gap_;
-      row = 0;
+      y += row_height + gap_;
+      row_height = 0;
     }
-    placed.emplace_back(item, QRect(QPoint(x, y), size));
+    row_items.emplace_back(item, QRect(QPoint(x, y), size));
     x += size.width() + gap_;
-    row = std::max(row, size.height());
+    row_height = std::max(row_height, size.height());
   }
   end_row();
-  return y + row - rect.y();
+  return y + row_height - rect.y();
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// A row of controls that breaks into several where the window is narrow.
+// A layout that places widgets in a row and wraps to further rows when the width runs out.
 #pragma once
 
 #include <vector>
@@ -11,13 +11,13 @@ namespace nines::gui {
 
 class FlowLayout final : public QLayout {
  public:
-  explicit FlowLayout(int gap = kSpace) : gap_(gap) { setContentsMargins(0, 0, 0, 0); }
+  explicit FlowLayout(int gap = kSpacing) : gap_(gap) { setContentsMargins(0, 0, 0, 0); }
   ~FlowLayout() override;
   FlowLayout(const FlowLayout&) = delete;
   FlowLayout& operator=(const FlowLayout&) = delete;
 
-  /// The items that follow stand at the right, if all fit into one row.
-  void add_stretch() { right_from_ = items_.size(); }
+  /// Right-aligns the items that are added after this call, provided that all items fit in one row.
+  void add_stretch() { first_right_aligned_ = items_.size(); }
 
   void addItem(QLayoutItem* item) override { items_.push_back(item); }
   int count() const override { return static_cast<int>(items_.size()); }
@@ -31,11 +31,11 @@ class FlowLayout final : public QLayout {
   void setGeometry(const QRect& rect) override;
 
  private:
-  /// The height that the rows take.
-  int arrange(const QRect& rect, bool move) const;
+  /// Returns the height of the items laid out in `rect`. Moves them only if `apply_geometry`.
+  int arrange(const QRect& rect, bool apply_geometry) const;
   std::vector<QLayoutItem*> items_;
   int gap_;
-  std::size_t right_from_ = SIZE_MAX;
+  std::size_t first_right_aligned_ = SIZE_MAX;
 };
 
 }  // namespace nines::gui

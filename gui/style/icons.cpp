@@ -5,8 +5,8 @@
 #include <QPixmapCache>
 #include <QSvgRenderer>
 
-/// A static library's resources are taken in by hand, outside of any namespace.
-static void take_in_resources() { Q_INIT_RESOURCE(icons); }
+/// Registers the icons. A static library must do this explicitly, outside any namespace.
+static void init_icon_resources() { Q_INIT_RESOURCE(icons); }
 
 namespace nines::gui {
 
@@ -14,7 +14,7 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
   const QString key = QStringLiteral("nines/%1/%2/%3").arg(name, color.name()).arg(size);
   QPixmap pixmap;
   if (QPixmapCache::find(key, &pixmap)) return pixmap;
-  take_in_resources();
+  init_icon_resources();
   QFile file(QStringLiteral(":/icons/%1.svg").arg(name));
   if (!file.open(QIODevice::ReadOnly)) return {};
   QByteArray svg = file.readAll();
@@ -30,18 +30,18 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
   return pixmap;
 }
 
-void add_icon(Poster& poster, const QString& name, const QRectF& box, QColor Theme::*color) {
-  poster.picture(
-      box, [box, pixmap = icon_pixmap(name, poster.theme().*color, scaled(24))](QPainter& painter) {
-        painter.setRenderHint(QPainter::SmoothPixmapTransform);
-        painter.drawPixmap(box, pixmap, pixmap.rect());
-      });
+void add_icon(PaintedPage& page, const QString& name, const QRectF& box, QColor Theme::*color) {
+  page.add_picture(box, [box, pixmap = icon_pixmap(name, page.theme().*color, scaled_px(24))](
+                            QPainter& painter) {
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+    painter.drawPixmap(box, pixmap, pixmap.rect());
+  });
 }
 
-QIcon icon(const QString& name, const Theme& theme) {
+QIcon themed_icon(const QString& name, const Theme& theme) {
   QIcon out;
   out.addPixmap(icon_pixmap(name, theme.text, 24));
-  out.addPixmap(icon_pixmap(name, theme.disabled(), 24), QIcon::Disabled);
+  out.addPixmap(icon_pixmap(name, theme.disabled_color(), 24), QIcon::Disabled);
   out.addPixmap(icon_pixmap(name, theme.on_accent, 24), QIcon::Selected);
   return out;
 }

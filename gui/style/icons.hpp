@@ -1,19 +1,18 @@
-// Icons: our own SVG, in the colours of the theme.
+// Loads the project's SVG icons and tints them with the theme's colours.
 #pragma once
 
 #include <QIcon>
 #include <QPixmap>
 #include <QString>
 
-#include "gui/style/poster.hpp"
+#include "gui/style/painted_page.hpp"
 
 namespace nines::gui {
 
-/// "node", "switch", "run": the files of gui/icons. `size` in device-independent pixels, at twice
-/// the resolution.
+/// Renders gui/icons/`name`.svg in `color`, at `size` logical pixels and a pixel ratio of 2.
 QPixmap icon_pixmap(const QString& name, const QColor& color, int size);
-void add_icon(Poster& poster, const QString& name, const QRectF& box,
+void add_icon(PaintedPage& page, const QString& name, const QRectF& box,
               QColor Theme::*color = &Theme::text);
-QIcon icon(const QString& name, const Theme& theme);
+QIcon themed_icon(const QString& name, const Theme& theme);
 
 }  // namespace nines::gui

@@ -9,110 +9,113 @@
 #include <QFile>
 #include <QRegularExpression>
 
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 namespace nines::gui {
 namespace {
 
-/// An English pattern in pieces: text, part, text, part … text.
-struct Pattern {
-  QStringList texts;
-  std::vector<bool> said;  ///< by part: a phrase itself, and not written as it is
+/// An English pattern, split at its placeholders, together with its translation.
+struct PhrasePattern {
+  QStringList literals;
+  std::vector<bool> is_nested_phrase;  ///< per placeholder: true for {~}, false for a verbatim {}
   QString translation;
-  qsizetype length = 0;  ///< of its texts: what says more goes first
+  qsizetype literal_length = 0;  ///< total length of `literals`; longer patterns are tried first
 };
 
-std::vector<Pattern>& patterns() {
-  static std::vector<Pattern> all;
+std::vector<PhrasePattern>& loaded_patterns() {
+  static std::vector<PhrasePattern> all;
   return all;
 }
 
-Pattern parsed(const QString& english, const QString& translation) {
-  Pattern pattern;
+PhrasePattern parse_pattern(const QString& english, const QString& translation) {
+  PhrasePattern pattern;
   pattern.translation = translation;
   qsizetype from = 0;
   for (qsizetype at = 0; (at = english.indexOf('{', at)) >= 0; ++at) {
-    const bool said = english.mid(at, 3) == QLatin1String("{~}");
-    if (!said && english.mid(at, 2) != QLatin1String("{}")) continue;
-    pattern.texts << english.mid(from, at - from);
-    pattern.said.push_back(said);
-    from = at + (said ? 3 : 2);
+    const bool is_nested = english.mid(at, 3) == QLatin1String("{~}");
+    if (!is_nested && english.mid(at, 2) != QLatin1String("{}")) continue;
+    pattern.literals << english.mid(from, at - from);
+    pattern.is_nested_phrase.push_back(is_nested);
+    from = at + (is_nested ? 3 : 2);
   }
-  pattern.texts << english.mid(from);
-  for (const QString& text : pattern.texts) pattern.length += text.size();
+  pattern.literals << english.mid(from);
+  for (const QString& literal : pattern.literals) pattern.literal_length += literal.size();
   return pattern;
 }
 
-/// A name, a value or a line of the language, and no sentence.
-bool is_verbatim(const QString& part) {
-  static const QRegularExpression words(
+/// Returns true if `argument` looks like a name, a value or YAML rather than English prose.
+bool is_verbatim(const QString& argument) {
+  static const QRegularExpression english_words(
       QStringLiteral("\\b(the|of(?= )|is|are|has|have|with|that|it|its|which)\\b"));
-  return !part.isEmpty() && !words.match(part).hasMatch();
+  return !argument.isEmpty() && !english_words.match(argument).hasMatch();
 }
 
-std::optional<QString> translated(const Pattern& pattern, const QString& english) {
-  if (!english.startsWith(pattern.texts.front()) || !english.endsWith(pattern.texts.back())) {
+std::optional<QString> try_translate(const PhrasePattern& pattern, const QString& english) {
+  if (!english.startsWith(pattern.literals.front()) || !english.endsWith(pattern.literals.back())) {
     return std::nullopt;
   }
-  QStringList parts;
-  qsizetype at = pattern.texts.front().size();
-  for (qsizetype i = 1; i < pattern.texts.size(); ++i) {
-    const QString& next = pattern.texts[i];
-    const bool last = i + 1 == pattern.texts.size();
-    const qsizetype end = last ? english.size() - next.size() : english.indexOf(next, at);
+  QStringList arguments;
+  qsizetype at = pattern.literals.front().size();
+  for (qsizetype i = 1; i < pattern.literals.size(); ++i) {
+    const QString& next_literal = pattern.literals[i];
+    const bool is_last = i + 1 == pattern.literals.size();
+    const qsizetype end =
+        is_last ? english.size() - next_literal.size() : english.indexOf(next_literal, at);
     if (end < at) return std::nullopt;
-    const QString part = english.mid(at, end - at);
-    const QString& before = pattern.texts[i - 1];
-    const bool quoted = before.endsWith('\'') || before.endsWith('"');
-    if (pattern.said[static_cast<std::size_t>(i - 1)]) {
-      const QString declared =
-          QCoreApplication::translate("Declarations", part.toUtf8().constData());
-      const std::optional<QString> said = declared != part ? declared : phrase(part);
-      if (!said) return std::nullopt;
-      parts << *said;
-    } else if (quoted ? part.contains(before.back()) : !is_verbatim(part)) {
+    const QString argument = english.mid(at, end - at);
+    const QString& previous_literal = pattern.literals[i - 1];
+    const bool is_quoted = previous_literal.endsWith('\'') || previous_literal.endsWith('"');
+    if (pattern.is_nested_phrase[static_cast<std::size_t>(i - 1)]) {
+      const QString from_catalogue =
+          QCoreApplication::translate("Declarations", argument.toUtf8().constData());
+      const std::optional<QString> nested =
+          from_catalogue != argument ? from_catalogue : translate_phrase(argument);
+      if (!nested) return std::nullopt;
+      arguments << *nested;
+    } else if (is_quoted ? argument.contains(previous_literal.back()) : !is_verbatim(argument)) {
       return std::nullopt;
     } else {
-      parts << part;
+      arguments << argument;
     }
-    at = end + next.size();
+    at = end + next_literal.size();
   }
   if (at != english.size()) return std::nullopt;
-  return with_particles(arranged(pattern.translation, parts));
+  return resolve_particles(substitute_arguments(pattern.translation, arguments));
 }
 
-/// Whether a Korean ear hears a final consonant, and whether it is an L: names by their letters.
-std::pair<bool, bool> final_sound(const QString& before) {
-  constexpr int kSyllables = 0xAC00;
-  constexpr int kFinals = 28;
+/// Returns whether the text, read in Korean, ends in a consonant, and whether that consonant is L.
+std::pair<bool, bool> classify_final_sound(const QString& preceding_text) {
+  constexpr int kFirstHangulSyllable = 0xAC00;
+  constexpr int kFinalConsonantCount = 28;
   constexpr int kFinalL = 8;
-  qsizetype i = before.size() - 1;
-  while (i >= 0 && QStringLiteral("'\")]}").contains(before[i])) --i;
+  qsizetype i = preceding_text.size() - 1;
+  while (i >= 0 && QStringLiteral("'\")]}").contains(preceding_text[i])) --i;
   if (i < 0) return {false, false};
-  const QChar c = before[i].toLower();
-  if (c.unicode() >= kSyllables && c.unicode() < 0xD7A4) {
-    const int sound = (c.unicode() - kSyllables) % kFinals;
-    return {sound != 0, sound == kFinalL};
+  const QChar c = preceding_text[i].toLower();
+  if (c.unicode() >= kFirstHangulSyllable && c.unicode() < 0xD7A4) {
+    const int final_consonant = (c.unicode() - kFirstHangulSyllable) % kFinalConsonantCount;
+    return {final_consonant != 0, final_consonant == kFinalL};
   }
-  // Words that are not read as they end: 앱, 인터넷, 컷; and letter by letter: 브이아이피, 티시피.
-  static const QRegularExpression closed("(app|net|cut)$",
-                                         QRegularExpression::CaseInsensitiveOption);
-  static const QRegularExpression spelt("\\b(vip|tcp|udp|isp|ip)$",
-                                        QRegularExpression::CaseInsensitiveOption);
-  if (before.left(i + 1).contains(closed)) return {true, false};
-  if (before.left(i + 1).contains(spelt)) return {false, false};
+  // Exceptions to the last-letter rule: words read with a final consonant (앱, 인터넷, 컷), and
+  // acronyms read letter by letter (브이아이피, 티시피).
+  static const QRegularExpression consonant_endings("(app|net|cut)$",
+                                                    QRegularExpression::CaseInsensitiveOption);
+  static const QRegularExpression acronyms("\\b(vip|tcp|udp|isp|ip)$",
+                                           QRegularExpression::CaseInsensitiveOption);
+  if (preceding_text.left(i + 1).contains(consonant_endings)) return {true, false};
+  if (preceding_text.left(i + 1).contains(acronyms)) return {false, false};
   if (c.isDigit()) return {QStringLiteral("013678").contains(c), QStringLiteral("178").contains(c)};
-  const QChar earlier = i > 0 ? before[i - 1].toLower() : QChar();
-  const bool short_end =
-      QStringLiteral("pbkc").contains(c) && QStringLiteral("aeiouc").contains(earlier);
-  const bool nasal = c == 'm' || c == 'n' || (c == 'g' && earlier == 'n');
-  return {short_end || nasal || c == 'l', c == 'l'};
+  const QChar previous = i > 0 ? preceding_text[i - 1].toLower() : QChar();
+  const bool ends_in_stop =
+      QStringLiteral("pbkc").contains(c) && QStringLiteral("aeiouc").contains(previous);
+  const bool ends_in_nasal = c == 'm' || c == 'n' || (c == 'g' && previous == 'n');
+  return {ends_in_stop || ends_in_nasal || c == 'l', c == 'l'};
 }
 
 }  // namespace
 
-void read_phrases(const QString& path) {
-  patterns().clear();
+void load_phrases(const QString& path) {
+  loaded_patterns().clear();
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) return;
   QString english;
@@ -121,44 +124,47 @@ void read_phrases(const QString& path) {
     if (english.isEmpty()) {
       english = line;
     } else {
-      patterns().push_back(parsed(std::exchange(english, {}), line));
+      loaded_patterns().push_back(parse_pattern(std::exchange(english, {}), line));
     }
   }
-  std::stable_sort(patterns().begin(), patterns().end(),
-                   [](const Pattern& a, const Pattern& b) { return a.length > b.length; });
+  std::stable_sort(loaded_patterns().begin(), loaded_patterns().end(),
+                   [](const PhrasePattern& a, const PhrasePattern& b) {
+                     return a.literal_length > b.literal_length;
+                   });
 }
 
-std::optional<QString> phrase(const QString& english) {
-  for (const Pattern& pattern : patterns()) {
-    if (std::optional<QString> said = translated(pattern, english)) return said;
+std::optional<QString> translate_phrase(const QString& english) {
+  for (const PhrasePattern& pattern : loaded_patterns()) {
+    if (std::optional<QString> translation = try_translate(pattern, english)) return translation;
   }
   return std::nullopt;
 }
 
-QString arranged(const QString& pattern, const QStringList& parts) {
+QString substitute_arguments(const QString& pattern, const QStringList& arguments) {
   QString out;
-  qsizetype next = 0;
+  qsizetype next_argument = 0;
   for (qsizetype i = 0; i < pattern.size(); ++i) {
-    const qsizetype close = pattern[i] == '{' ? pattern.indexOf('}', i) : -1;
-    const QString inside = close < 0 ? QStringLiteral("no") : pattern.mid(i + 1, close - i - 1);
+    const qsizetype closing_brace = pattern[i] == '{' ? pattern.indexOf('}', i) : -1;
+    const QString inside =
+        closing_brace < 0 ? QStringLiteral("no") : pattern.mid(i + 1, closing_brace - i - 1);
     bool is_number = false;
     const int number = inside.toInt(&is_number);
     if (!is_number && !inside.isEmpty()) {
       out += pattern[i];
       continue;
     }
-    out += parts.value(is_number ? number - 1 : next++);
-    i = close;
+    out += arguments.value(is_number ? number - 1 : next_argument++);
+    i = closing_brace;
   }
   return out;
 }
 
-QString with_particles(const QString& korean) {
+QString resolve_particles(const QString& korean) {
   struct Particle {
-    const char* open;  ///< as it is written where the sound is not known
-    const char* with;  ///< behind a final consonant
-    const char* without;
-    bool also_after_l = false;  ///< without
+    const char* placeholder;  ///< both forms, as written in the translations
+    const char* after_consonant;
+    const char* after_vowel;
+    bool treats_l_as_vowel = false;
   };
   constexpr std::array<Particle, 6> kParticles{{{"이(가)", "이", "가"},
                                                 {"은(는)", "은", "는"},
@@ -168,11 +174,14 @@ QString with_particles(const QString& korean) {
                                                 {"(이)라", "이라", "라"}}};
   QString out = korean;
   for (const Particle& particle : kParticles) {
-    const QString open = QString::fromUtf8(particle.open);
-    for (qsizetype at = 0; (at = out.indexOf(open, at)) >= 0; ++at) {
-      const auto [closed, l] = final_sound(out.left(at));
-      const bool with = closed && !(l && particle.also_after_l);
-      out.replace(at, open.size(), QString::fromUtf8(with ? particle.with : particle.without));
+    const QString placeholder = QString::fromUtf8(particle.placeholder);
+    for (qsizetype at = 0; (at = out.indexOf(placeholder, at)) >= 0; ++at) {
+      const auto [ends_in_consonant, ends_in_l] = classify_final_sound(out.left(at));
+      const bool use_consonant_form =
+          ends_in_consonant && !(ends_in_l && particle.treats_l_as_vowel);
+      out.replace(
+          at, placeholder.size(),
+          QString::fromUtf8(use_consonant_form ? particle.after_consonant : particle.after_vowel));
     }
   }
   return out;

@@ -1,4 +1,4 @@
-// Phrases: sentences that the floors below put together, said in the language of the program.
+// Translates English messages that the lower layers compose, by matching them against patterns.
 #pragma once
 
 #include <optional>
@@ -8,14 +8,14 @@
 
 namespace nines::gui {
 
-/// Takes the phrases of a file: two lines each, an English pattern and its translation. None: the
-/// program speaks English.
-void read_phrases(const QString& path);
-/// The sentence in the language of the program, if all of it is known.
-std::optional<QString> phrase(const QString& english);
-/// A pattern with its parts: {} is the next one, {2} the second.
-QString arranged(const QString& pattern, const QStringList& parts);
-/// In Korean the form of a particle hangs on the sound before it: "db-1은(는)" becomes "db-1은".
-QString with_particles(const QString& korean);
+/// Loads the patterns from a file of line pairs: an English pattern, then its translation. If the
+/// file cannot be opened, no patterns remain and messages stay in English.
+void load_phrases(const QString& path);
+/// Returns the translation of `english`, or nullopt if it or a nested phrase matches no pattern.
+std::optional<QString> translate_phrase(const QString& english);
+/// Fills the placeholders of `pattern`: {} takes the next argument, {2} the second.
+QString substitute_arguments(const QString& pattern, const QStringList& arguments);
+/// Picks the form of each Korean particle from the preceding sound: "db-1은(는)" becomes "db-1은".
+QString resolve_particles(const QString& korean);
 
 }  // namespace nines::gui

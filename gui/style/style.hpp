@@ -1,4 +1,4 @@
-// The style of the controls: Fusion, flat, with the tokens of the theme.
+// The widget style: a flat variant of Qt's Fusion style that uses the theme's colours.
 #pragma once
 
 #include <QLabel>
@@ -8,37 +8,37 @@
 
 namespace nines::gui {
 
-/// Gives the application this style, unless it has it.
-void use_style();
+/// Installs the flat style in the application, unless it is already installed.
+void install_style();
 
 enum class ButtonRole : unsigned char {
-  usual,
-  main,     ///< the one filled button of a screen
-  outline,  ///< in the accent: the next step
-  link,     ///< words in the accent, without a frame
-  toggle,   ///< one of a switch; it has a ground while it is checked
-  quiet,    ///< small and without a frame: in the status bar
+  normal,
+  primary,  ///< filled with the accent colour; one per screen
+  outline,  ///< accent-coloured frame and text, for the suggested next action
+  link,     ///< accent-coloured text without a frame
+  toggle,   ///< checkable; filled and underlined while checked
+  compact,  ///< small and frameless, for the status bar
 };
-QPushButton* make_button(ButtonRole role, const QString& name = {});
-void set_role(QPushButton& button, ButtonRole role);
+QPushButton* make_button(ButtonRole role, const QString& object_name = {});
+void set_button_role(QPushButton& button, ButtonRole role);
 
-/// A label whose type and colour follow the size of text and the theme. Its text is plain.
-class Caption final : public QLabel {
+/// A plain-text label whose font and colour follow the user's text scale and the theme.
+class ThemedLabel final : public QLabel {
  public:
-  explicit Caption(TypeSize size, Weight weight = Weight::usual,
-                   QColor Theme::*color = &Theme::text);
+  explicit ThemedLabel(FontSize size, FontWeight weight = FontWeight::normal,
+                       QColor Theme::*color = &Theme::text);
   void set_color(QColor Theme::*color);
 
  protected:
   bool event(QEvent* event) override;
 
  private:
-  TypeSize size_;
-  Weight weight_;
+  FontSize size_;
+  FontWeight weight_;
   QColor Theme::*color_;
 };
 
-/// Tells each widget that the size of text or the theme is another: by a FontChange.
-void tell_of_new_look(QWidget& window);
+/// Sends a FontChange event to `window` and all its children after the text scale or theme changes.
+void notify_appearance_changed(QWidget& window);
 
 }  // namespace nines::gui

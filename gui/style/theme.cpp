@@ -9,125 +9,126 @@
 namespace nines::gui {
 namespace {
 
-struct TypeToken {
-  int pixels;
-  int line;
+struct FontSizeSpec {
+  int pixel_size;
+  int line_height;
 };
-constexpr std::array<TypeToken, 6> kTypeTokens{
-    // by TypeSize
+constexpr std::array<FontSizeSpec, 6> kFontSizes{
+    // {pixel size, line height}, indexed by `FontSize`
     {{72, 80}, {28, 36}, {20, 28}, {16, 24}, {14, 20}, {12, 16}}};
 
-double& chosen_scale() {
+double& current_text_scale() {
   static double scale = 1.0;
   return scale;
 }
 
-Theme made_theme(bool dark) {
-  const auto pick = [dark](QRgb in_light, QRgb in_dark) {
-    return QColor(dark ? in_dark : in_light);
+Theme make_theme(bool dark) {
+  const auto pick = [dark](QRgb light_rgb, QRgb dark_rgb) {
+    return QColor(dark ? dark_rgb : light_rgb);
   };
   Theme t;
-  t.dark = dark;
-  t.ground = pick(0xF3F5F7, 0x12171D);
+  t.is_dark = dark;
+  t.background = pick(0xF3F5F7, 0x12171D);
   t.surface = pick(0xFFFFFF, 0x1B222A);
-  t.place = pick(0xE6EAEE, 0x27303A);
-  t.line = pick(0xCDD5DC, 0x3A4653);
-  t.edge = pick(0x76838F, 0x8494A3);
+  t.domain_fill = pick(0xE6EAEE, 0x27303A);
+  t.divider = pick(0xCDD5DC, 0x3A4653);
+  t.border = pick(0x76838F, 0x8494A3);
   t.text = pick(0x17212B, 0xE9EEF3);
-  t.faint = pick(0x53606D, 0xA9B5C1);
+  t.muted_text = pick(0x53606D, 0xA9B5C1);
   t.accent = pick(0x0B5FC0, 0x7DB8FF);
   t.on_accent = pick(0xFFFFFF, 0x0E1A28);
-  t.accent_ground = pick(0xE3EEFB, 0x1C3350);
+  t.accent_fill = pick(0xE3EEFB, 0x1C3350);
   t.good = pick(0x00695C, 0x5CCBB8);
-  t.warm = pick(0x6E4A00, 0xFFC95C);
-  t.warm_ground = pick(0xFFE08F, 0x6B5010);
+  t.warning = pick(0x6E4A00, 0xFFC95C);
+  t.warning_fill = pick(0xFFE08F, 0x6B5010);
   t.bad = pick(0xB3202A, 0xFF9C94);
   t.on_bad = pick(0xFFFFFF, 0x33080A);
-  t.away_ground = pick(0xC6CFD7, 0x495765);
-  t.take = pick(0x5A3293, 0xD3BAFF);
-  t.take_ground = pick(0xCDB8F5, 0x6A48A8);
-  t.shares = {t.surface, pick(0xFFE3D1, 0x4A2A1C), pick(0xF9A877, 0xA34A1E),
-              pick(0xB23A0A, 0xFFB38A)};
-  t.on_shares = {t.text, t.text, pick(0x17212B, 0xFFFFFF), pick(0xFFFFFF, 0x2A0F04)};
-  t.groups = {pick(0x0F6784, 0x86CDE8), pick(0x6B2562, 0xD58BCB), pick(0x62610C, 0xDAD67A),
-              pick(0x44525F, 0xB9C6D2)};
+  t.maintenance_fill = pick(0xC6CFD7, 0x495765);
+  t.failover_border = pick(0x5A3293, 0xD3BAFF);
+  t.failover_fill = pick(0xCDB8F5, 0x6A48A8);
+  t.heat_scale = {t.surface, pick(0xFFE3D1, 0x4A2A1C), pick(0xF9A877, 0xA34A1E),
+                  pick(0xB23A0A, 0xFFB38A)};
+  t.on_heat_scale = {t.text, t.text, pick(0x17212B, 0xFFFFFF), pick(0xFFFFFF, 0x2A0F04)};
+  t.group_colors = {pick(0x0F6784, 0x86CDE8), pick(0x6B2562, 0xD58BCB), pick(0x62610C, 0xDAD67A),
+                    pick(0x44525F, 0xB9C6D2)};
   return t;
 }
 
 }  // namespace
 
-QFont font_of(TypeSize size, Weight weight) {
+QFont base_font(FontSize size, FontWeight weight) {
   QFont font;
-  // The digits of Noto Sans are equally wide, so that columns align.
+  // Noto Sans has digits of equal width, so columns of numbers align.
   font.setFamilies({"Noto Sans", "Noto Sans CJK KR"});
-  font.setPixelSize(kTypeTokens.at(static_cast<std::size_t>(size)).pixels);
-  font.setBold(weight == Weight::bold || size <= TypeSize::heading);
-  font.setHintingPreference(QFont::PreferNoHinting);  // a text grows evenly with the zoom
+  font.setPixelSize(kFontSizes.at(static_cast<std::size_t>(size)).pixel_size);
+  font.setBold(weight == FontWeight::bold || size <= FontSize::heading);
+  // so that text width scales linearly with zoom
+  font.setHintingPreference(QFont::PreferNoHinting);
   return font;
 }
 
-QFont scaled_font(TypeSize size, Weight weight) {
-  QFont font = font_of(size, weight);
-  font.setPixelSize(scaled(font.pixelSize()));
+QFont scaled_font(FontSize size, FontWeight weight) {
+  QFont font = base_font(size, weight);
+  font.setPixelSize(scaled_px(font.pixelSize()));
   return font;
 }
 
-int line_height(TypeSize size) { return kTypeTokens.at(static_cast<std::size_t>(size)).line; }
+int line_height(FontSize size) { return kFontSizes.at(static_cast<std::size_t>(size)).line_height; }
 
 void set_text_scale(double scale) {
-  chosen_scale() = scale;
-  QApplication::setFont(scaled_font(TypeSize::text));
+  current_text_scale() = scale;
+  QApplication::setFont(scaled_font(FontSize::body));
 }
 
-int scaled(int pixels) { return static_cast<int>(std::lround(pixels * chosen_scale())); }
+int scaled_px(int pixels) { return static_cast<int>(std::lround(pixels * current_text_scale())); }
 
 const Theme& light_theme() {
-  static const Theme theme = made_theme(false);
+  static const Theme theme = make_theme(false);
   return theme;
 }
 
 const Theme& dark_theme() {
-  static const Theme theme = made_theme(true);
+  static const Theme theme = make_theme(true);
   return theme;
 }
 
-QColor Theme::disabled() const { return dark ? edge.darker(115) : edge.lighter(122); }
+QColor Theme::disabled_color() const { return is_dark ? border.darker(115) : border.lighter(122); }
 
-QColor Theme::of(Role role) const {
-  switch (role) {
-    case Role::first:
+QColor Theme::color_of(SeriesColor color) const {
+  switch (color) {
+    case SeriesColor::first:
       return accent;
-    case Role::second:
-      return shares[3];
-    case Role::third:
+    case SeriesColor::second:
+      return heat_scale[3];
+    case SeriesColor::third:
       return good;
-    case Role::fourth:
-      return take;
-    case Role::good:
+    case SeriesColor::fourth:
+      return failover_border;
+    case SeriesColor::good:
       return good;
-    case Role::bad:
+    case SeriesColor::bad:
       return bad;
-    case Role::muted:
-      return faint;
+    case SeriesColor::muted:
+      return muted_text;
   }
   return text;
 }
 
-QColor Theme::of(Standing standing) const {
-  switch (standing) {
-    case Standing::up:
+QColor Theme::color_of(ComponentStatus status) const {
+  switch (status) {
+    case ComponentStatus::up:
       return good;
-    case Standing::absent:
-      return line;
-    case Standing::degraded:
-      return shares[2];
-    case Standing::waiting:
-      return edge;
-    case Standing::restarting:
+    case ComponentStatus::absent:
+      return divider;
+    case ComponentStatus::degraded:
+      return heat_scale[2];
+    case ComponentStatus::dependency_down:
+      return border;
+    case ComponentStatus::restarting:
       return accent;
-    case Standing::masked:
-      return take;
-    case Standing::failed:
+    case ComponentStatus::host_or_domain_down:
+      return failover_border;
+    case ComponentStatus::failed:
       return bad;
   }
   return text;
@@ -145,16 +146,16 @@ QPalette palette_of(const Theme& t) {
   set(t.surface,
       {QPalette::Window, QPalette::Base, QPalette::Button, QPalette::ToolTipBase, QPalette::Light});
   set(t.text, {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText});
-  set(t.ground, {QPalette::AlternateBase});
+  set(t.background, {QPalette::AlternateBase});
   set(t.bad, {QPalette::BrightText});
-  set(t.faint, {QPalette::PlaceholderText});
+  set(t.muted_text, {QPalette::PlaceholderText});
   set(t.accent, {QPalette::Highlight, QPalette::Link, QPalette::LinkVisited});
   set(t.on_accent, {QPalette::HighlightedText});
-  set(t.place, {QPalette::Midlight});
-  set(t.line, {QPalette::Mid, QPalette::Dark});
-  set(t.edge, {QPalette::Shadow});
-  for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-    p.setColor(QPalette::Disabled, role, t.disabled());
+  set(t.domain_fill, {QPalette::Midlight});
+  set(t.divider, {QPalette::Mid, QPalette::Dark});
+  set(t.border, {QPalette::Shadow});
+  for (const auto color : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
+    p.setColor(QPalette::Disabled, color, t.disabled_color());
   }
   return p;
 }

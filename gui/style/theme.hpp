@@ -1,5 +1,7 @@
-// The tokens of the look: colours by meaning for light and dark, sizes of type, and spaces. Every
-// widget, chart and picture takes them from here.
+// Design tokens: the colours of the light and dark themes, font sizes and spacing.
+//
+// This folder holds what all pages share. Start here, then read style.hpp (the widget style),
+// painted_page.hpp (pages of text and bars) and formatting.hpp (numbers as text).
 #pragma once
 
 #include <array>
@@ -11,73 +13,73 @@
 #include "gui/style/value_kinds.hpp"
 
 namespace nines {
-enum class Standing : unsigned char;
+enum class ComponentStatus : unsigned char;
 }
 
 namespace nines::gui {
 
 struct Theme {
-  bool dark = false;
-  QColor ground;   ///< of the first page
-  QColor surface;  ///< of panels, the canvas, and parts that are well
-  QColor place;    ///< of racks, zones and sites
-  QColor line;     ///< between rows; it never carries meaning
-  QColor edge;     ///< of frames, arrows and neutral bars
+  bool is_dark = false;
+  QColor background;   ///< start page and alternating table rows
+  QColor surface;      ///< background of panels, the canvas and healthy components
+  QColor domain_fill;  ///< racks, zones and sites; also grid lines and hovered buttons
+  QColor divider;      ///< decorative lines, such as those between rows
+  QColor border;       ///< frames, arrows and neutral bars
   QColor text;
-  QColor faint;  ///< text of less weight
+  QColor muted_text;
   QColor accent;
   QColor on_accent;
-  QColor accent_ground;
+  QColor accent_fill;
   QColor good;
-  QColor warm;
-  QColor warm_ground;
+  QColor warning;
+  QColor warning_fill;
   QColor bad;
   QColor on_bad;
-  QColor away_ground;  ///< of a part that is away as planned
-  QColor take;         ///< frame of a group that takes over
-  QColor take_ground;
-  /// By step: below 1 %, to 10 %, to 50 % and above 50 % of the downtime.
-  std::array<QColor, 4> shares;
-  std::array<QColor, 4> on_shares;
-  std::array<QColor, 4> groups;
+  QColor maintenance_fill;
+  QColor failover_border;
+  QColor failover_fill;
+  /// Colours for a share of the downtime: below 1 %, up to 10 %, up to 50 %, and above 50 %.
+  std::array<QColor, 4> heat_scale;
+  std::array<QColor, 4> on_heat_scale;
+  std::array<QColor, 4> group_colors;
 
-  QColor disabled() const;  ///< text and icons of what cannot be used now
-  QColor of(Role role) const;
-  QColor of(Standing standing) const;
-  QColor group(std::size_t number) const { return groups[number % groups.size()]; }
+  QColor disabled_color() const;
+  QColor color_of(SeriesColor color) const;
+  QColor color_of(ComponentStatus status) const;
+  QColor group_color(std::size_t index) const { return group_colors[index % group_colors.size()]; }
 };
 
 const Theme& light_theme();
 const Theme& dark_theme();
-/// The theme that a palette was made from.
+/// Returns the light or the dark theme, whichever `palette` was made from.
 const Theme& theme_of(const QPalette& palette);
 QPalette palette_of(const Theme& theme);
 
-enum class TypeSize : unsigned char {
-  figure,    ///< the one number
-  sentence,  ///< the answer in words
+enum class FontSize : unsigned char {
+  display,   ///< the large number of nines in a result
+  headline,  ///< the sentence at the top of a page
   heading,
-  room,  ///< read from afar
-  text,
-  note,  ///< units and ranges; nothing is smaller
+  large,  ///< body text that is readable on a projector
+  body,
+  caption,  ///< units and ranges; the smallest size
 };
-enum class Weight : unsigned char { usual, bold };
+enum class FontWeight : unsigned char { normal, bold };
 
-/// At a text size of 100 %. Figure, sentence and heading are always bold.
-QFont font_of(TypeSize size, Weight weight = Weight::usual);
-/// The same at the text size that was chosen: for widgets.
-QFont scaled_font(TypeSize size, Weight weight = Weight::usual);
-int line_height(TypeSize size);
+/// Returns the font at a text scale of 100 %. `display`, `headline` and `heading` are always bold.
+QFont base_font(FontSize size, FontWeight weight = FontWeight::normal);
+/// Returns the font at the user's text scale, for use in widgets.
+QFont scaled_font(FontSize size, FontWeight weight = FontWeight::normal);
+int line_height(FontSize size);
 
-inline constexpr int kSpace = 8;  ///< all spaces are half of it, or multiples
-inline constexpr int kCorner = 4;
-inline constexpr int kGroupCorner = 8;
+inline constexpr int kSpacing = 8;  ///< pixels; margins and gaps are multiples of half this value
+inline constexpr int kCornerRadius = 4;
+inline constexpr int kGroupCornerRadius = 8;
 inline constexpr int kControlHeight = 32;
 
-/// Makes all text and all measures so many times as large as usual.
+/// Sets the factor by which all fonts and lengths are scaled (1 is the normal size).
 void set_text_scale(double scale);
-/// So many pixels, at the size of text that was chosen.
-int scaled(int pixels);
-inline double text_scale() { return scaled(100) / 100.0; }
+/// Returns `pixels` multiplied by the user's text scale.
+int scaled_px(int pixels);
+inline double text_scale() { return scaled_px(100) / 100.0; }
 
 }  // namespace nines::gui

@@ -1,12 +1,12 @@
-// The kinds of values that decide how a number is formatted and which colour it gets.
+// Enumerations that select how a value is formatted and which colour a chart series gets.
 #pragma once
 
 namespace nines::gui {
 
-/// The unit of a number, which decides how it is formatted.
-enum class Quantity : unsigned char { number, time_s, share };
+/// How a value is displayed. `duration` expects seconds; `percent` expects a fraction of 1.
+enum class DisplayUnit : unsigned char { number, duration, percent };
 
-/// The role of a chart series. The theme maps each role to a colour.
-enum class Role : unsigned char { first, second, third, fourth, good, bad, muted };
+/// The colour of a chart series. `Theme::color_of` maps it to a colour of the light or dark theme.
+enum class SeriesColor : unsigned char { first, second, third, fourth, good, bad, muted };
 
 }  // namespace nines::gui

@@ -3400,7 +3400,7 @@
     </message>
 </context>
 <context>
-    <name>nines::gui::RoomView</name>
+    <name>nines::gui::SlideView</name>
     <message>
         <source>There is no result yet.</source>
         <translation>아직 결과가 없습니다.</translation>

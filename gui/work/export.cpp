@@ -1,5 +1,5 @@
 #include "gui/work/export.hpp"
-#include "gui/style/words.hpp"
+#include "gui/style/formatting.hpp"
 
 #include <stdexcept>
 
@@ -7,7 +7,7 @@
 #include <QFileInfo>
 #include <QPainter>
 
-#include "gui/charts/draw.hpp"
+#include "gui/charts/chart_view.hpp"
 #include "gui/work/task.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
@@ -15,7 +15,7 @@
 namespace nines::gui {
 
 void save_diagram(Diagram& diagram, const QString& path, const QString& title) {
-  const QRectF box({}, diagram.drawn().size() + QSizeF(60, 60));
+  const QRectF box({}, diagram.content_rect().size() + QSizeF(60, 60));
   save_picture(path, box.size().toSize(), title, [&](QPainter& painter) {
     painter.fillRect(box, diagram.theme().surface);
     diagram.paint_into(painter, box, 1.0);
@@ -23,31 +23,31 @@ void save_diagram(Diagram& diagram, const QString& path, const QString& title) {
 }
 
 void export_charts(const QString& path, const QString& folder, const Theme& theme) {
-  const Loaded loaded = load_topology_file(path.toStdString());
-  if (!loaded.topology) throw std::runtime_error(render(loaded.diagnostics, loaded.source));
+  const LoadResult loaded = load_topology_file(path.toStdString());
+  if (!loaded.topology) throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
   if (!QDir().mkpath(folder)) {
     throw std::runtime_error((folder + ": cannot be made").toStdString());
   }
-  Campaign campaign = campaign_for(*loaded.topology);
+  Campaign campaign = default_campaign(*loaded.topology);
   campaign.charted_services = SIZE_MAX;
   const RunResult result = simulate(*loaded.topology, campaign);
   for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
     const ServiceEstimates& service = result.estimates.services[s];
     QString prefix = folder + "/";
     if (result.estimates.services.size() > 1) {
-      prefix += text(service.name).replace('/', '-') + "-";
+      prefix += to_qstring(service.name).replace('/', '-') + "-";
     }
-    for (const Chart& chart : charts_of(result, s)) {
-      for (const char* ending : {".png", ".svg", ".pdf", ".csv"}) {
-        save_chart(chart, theme, prefix + text(chart.key) + ending);
+    for (const Chart& chart : make_result_charts(result, s)) {
+      for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
+        save_chart(chart, theme, prefix + to_qstring(chart.file_stem) + extension);
       }
     }
   }
   Diagram diagram;
   diagram.set_theme(theme);
-  diagram.draw({loaded.topology, positions_of(*loaded.topology, loaded.root)});
-  for (const char* ending : {".png", ".svg", ".pdf"}) {
-    save_diagram(diagram, folder + "/topology" + ending, QFileInfo(path).fileName());
+  diagram.set_content({loaded.topology, compute_positions(*loaded.topology, loaded.root)});
+  for (const char* extension : {".png", ".svg", ".pdf"}) {
+    save_diagram(diagram, folder + "/topology" + extension, QFileInfo(path).fileName());
   }
 }
 

@@ -1,4 +1,4 @@
-// Charts of a run into files, without a window.
+// Exports the charts and the diagram of a simulation to files, without opening a window.
 #pragma once
 
 #include <QString>
@@ -7,11 +7,11 @@
 
 namespace nines::gui {
 
-/// As PNG, SVG or PDF. Throws std::runtime_error.
+/// Saves `diagram` as PNG, SVG or PDF, by the extension of `path`. Throws std::runtime_error.
 void save_diagram(Diagram& diagram, const QString& path, const QString& title);
 
-/// Simulates a topology as `nines run` does, and writes all its charts and its drawing into a
-/// folder; without a display, too. Throws std::runtime_error.
-void export_charts(const QString& topology, const QString& folder, const Theme& theme);
+/// Simulates the topology file at `path` as `nines run` does, and writes all charts and the diagram
+/// into `folder`. Needs no display. Throws std::runtime_error.
+void export_charts(const QString& path, const QString& folder, const Theme& theme);
 
 }  // namespace nines::gui

@@ -13,189 +13,197 @@ namespace nines::gui {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-constexpr auto kBetweenUpdates = std::chrono::milliseconds(100);
-/// What making a snapshot may take of the time of the runs.
-constexpr int kSnapshotShare = 10;
+constexpr auto kMinUpdateInterval = std::chrono::milliseconds(100);
+/// The gap between snapshots of the result is at least this many times the time to take one.
+constexpr int kSnapshotCostFactor = 10;
 
-QString words_of(const std::exception& error) { return QString::fromStdString(error.what()); }
+QString error_message(const std::exception& error) { return QString::fromStdString(error.what()); }
 
 }  // namespace
 
-// ---- Task ------------------------------------------------------------------------------------
+// ---- BackgroundTask ----
 
-struct Task::Shared {
+struct BackgroundTask::SharedState {
   std::atomic<bool> cancelled{false};
   std::atomic<bool> ended{false};
 };
 
-Task::Task(QObject* parent) : QObject(parent) {}
+BackgroundTask::BackgroundTask(QObject* parent) : QObject(parent) {}
 
-Task::~Task() {
-  if (now_) now_->cancelled = true;
+BackgroundTask::~BackgroundTask() {
+  if (shared_state_) shared_state_->cancelled = true;
   for (std::thread& thread : threads_) thread.join();
 }
 
-void Task::start(Work work) {
+void BackgroundTask::start(Work work) {
   cancel();
-  // One that was cancelled looks up soon; the next waits for it on its own thread.
-  auto before = std::make_shared<std::vector<std::thread>>(std::move(threads_));
+  // The new thread joins the cancelled ones first, so that the GUI thread never blocks.
+  auto previous_threads = std::make_shared<std::vector<std::thread>>(std::move(threads_));
   threads_.clear();
-  now_ = std::make_shared<Shared>();
-  running_ = true;
+  shared_state_ = std::make_shared<SharedState>();
+  is_running_ = true;
   Q_EMIT running_changed(true);
-  threads_.emplace_back([this, shared = now_, before, work = std::move(work)] {
-    for (std::thread& thread : *before) thread.join();
-    Done done;
-    QString why;
+  threads_.emplace_back([this, shared = shared_state_, previous_threads, work = std::move(work)] {
+    for (std::thread& thread : *previous_threads) thread.join();
+    Completion completion;
+    QString message;
     try {
-      if (!shared->cancelled) done = work(shared->cancelled);
+      if (!shared->cancelled) completion = work(shared->cancelled);
     } catch (const std::exception& error) {
-      why = words_of(error);
+      message = error_message(error);
     }
     QMetaObject::invokeMethod(
         this,
-        [this, shared, done = std::move(done), why] {
+        [this, shared, completion = std::move(completion), message] {
           if (shared->cancelled) return;
-          running_ = false;
-          now_.reset();
-          if (!why.isEmpty()) Q_EMIT failed(why);
-          if (why.isEmpty() && done) done();
-          Q_EMIT running_changed(running_);
+          is_running_ = false;
+          shared_state_.reset();
+          if (!message.isEmpty()) Q_EMIT failed(message);
+          if (message.isEmpty() && completion) completion();
+          Q_EMIT running_changed(is_running_);
         },
         Qt::QueuedConnection);
   });
 }
 
-void Task::cancel() {
-  if (!now_) return;
-  now_->cancelled = true;
-  now_.reset();
-  if (!running_) return;
-  running_ = false;
+void BackgroundTask::cancel() {
+  if (!shared_state_) return;
+  shared_state_->cancelled = true;
+  shared_state_.reset();
+  if (!is_running_) return;
+  is_running_ = false;
   Q_EMIT running_changed(false);
 }
 
-// ---- RunJob ----------------------------------------------------------------------------------
+// ---- SimulationJob ----
 
-struct RunJob::Shared {
+struct SimulationJob::SharedState {
   std::atomic<bool> interrupted{false};
-  std::atomic<bool> shown{true};  ///< the last update has arrived
+  std::atomic<bool> update_delivered{true};  ///< the GUI thread has received the last update
   std::mutex mutex;
-  std::condition_variable go_on;
+  std::condition_variable resumed;
   bool paused = false;
-  Clock::time_point begun = Clock::now();
-  Clock::duration rested{};
+  Clock::time_point started_at = Clock::now();
+  Clock::duration paused_duration{};
   Clock::time_point paused_at;
 };
 
-RunJob::RunJob(QObject* parent) : QObject(parent) {}
+SimulationJob::SimulationJob(QObject* parent) : QObject(parent) {}
 
-RunJob::~RunJob() {
+SimulationJob::~SimulationJob() {
   stop();
   if (thread_.joinable()) thread_.join();
 }
 
-void RunJob::set_state(State state) {
+void SimulationJob::set_state(State state) {
   if (state_ == state) return;
   state_ = state;
   Q_EMIT state_changed();
 }
 
-double RunJob::spent_s() const {
-  if (!now_) return 0.0;
-  const std::lock_guard lock(now_->mutex);
-  const auto until = now_->paused ? now_->paused_at : Clock::now();
-  return std::chrono::duration<double>(until - now_->begun - now_->rested).count();
+double SimulationJob::elapsed_s() const {
+  if (!shared_state_) return 0.0;
+  const std::lock_guard lock(shared_state_->mutex);
+  const auto end_time = shared_state_->paused ? shared_state_->paused_at : Clock::now();
+  return std::chrono::duration<double>(end_time - shared_state_->started_at -
+                                       shared_state_->paused_duration)
+      .count();
 }
 
-void RunJob::start(const PreparedPtr& topology, const Campaign& campaign, const Finish& finish) {
+void SimulationJob::start(const PreparedTopologyPtr& topology, const Campaign& campaign,
+                          const FinishCallback& on_finish) {
   stop();
-  // The thread that was stopped ends after its slice; the new one waits for it.
-  auto before = std::make_shared<std::thread>(std::move(thread_));
-  now_ = std::make_shared<Shared>();
+  // A stopped thread first finishes its current slice of runs; the new thread waits for it.
+  auto previous_thread = std::make_shared<std::thread>(std::move(thread_));
+  shared_state_ = std::make_shared<SharedState>();
   set_state(State::running);
-  thread_ = std::thread([this, shared = now_, before, topology, campaign, finish] {
-    if (before->joinable()) before->join();
-    const auto tell = [&](std::shared_ptr<const RunResult> result, bool final) {
-      shared->shown = false;
-      QMetaObject::invokeMethod(
-          this,
-          [this, shared, result = std::move(result), final] {
-            shared->shown = true;
-            if (now_ != shared) return;
-            if (final) set_state(State::idle);
-            Q_EMIT updated(result, final);
-          },
-          Qt::QueuedConnection);
-    };
-    try {
-      Campaign own = campaign;
-      own.interrupted = &shared->interrupted;
-      own.charted_services = SIZE_MAX;
-      Clock::time_point next = Clock::now() + kBetweenUpdates;
-      const auto on_progress = [&](const Progress& progress, const auto& result_so_far) {
-        {
-          std::unique_lock lock(shared->mutex);
-          shared->go_on.wait(lock, [&] { return !shared->paused || shared->interrupted; });
+  thread_ =
+      std::thread([this, shared = shared_state_, previous_thread, topology, campaign, on_finish] {
+        if (previous_thread->joinable()) previous_thread->join();
+        const auto post_update = [&](std::shared_ptr<const RunResult> result, bool is_final) {
+          shared->update_delivered = false;
+          QMetaObject::invokeMethod(
+              this,
+              [this, shared, result = std::move(result), is_final] {
+                shared->update_delivered = true;
+                if (shared_state_ != shared) return;
+                if (is_final) set_state(State::idle);
+                Q_EMIT updated(result, is_final);
+              },
+              Qt::QueuedConnection);
+        };
+        try {
+          Campaign run_campaign = campaign;
+          run_campaign.interrupted = &shared->interrupted;
+          run_campaign.charted_services = SIZE_MAX;
+          Clock::time_point next_update = Clock::now() + kMinUpdateInterval;
+          const auto on_progress = [&](const Progress& progress, const auto& result_so_far) {
+            {
+              std::unique_lock lock(shared->mutex);
+              shared->resumed.wait(lock, [&] { return !shared->paused || shared->interrupted; });
+            }
+            const Clock::time_point now = Clock::now();
+            if (now < next_update || !shared->update_delivered) return;
+            auto result = std::make_shared<RunResult>(result_so_far());
+            // Once rare-event branches are running, no more plain runs will follow.
+            if (progress.runs_with_branches) result->campaign.runs = progress.runs_done;
+            post_update(std::move(result), false);
+            const Clock::time_point snapshot_end = Clock::now();
+            next_update =
+                snapshot_end + std::max<Clock::duration>(
+                                   kMinUpdateInterval, kSnapshotCostFactor * (snapshot_end - now));
+          };
+          const auto final_result =
+              std::make_shared<RunResult>(simulate(*topology, run_campaign, on_progress));
+          if (on_finish) on_finish(*final_result, shared->interrupted);
+          post_update(final_result, true);
+        } catch (const std::exception& error) {
+          QMetaObject::invokeMethod(
+              this,
+              [this, shared, message = error_message(error)] {
+                if (shared_state_ != shared) return;
+                set_state(State::idle);
+                Q_EMIT failed(message);
+              },
+              Qt::QueuedConnection);
         }
-        const Clock::time_point now = Clock::now();
-        if (now < next || !shared->shown) return;
-        auto result = std::make_shared<RunResult>(result_so_far());
-        if (progress.runs_with_copies) result->campaign.runs = progress.runs_done;  // no more
-        tell(std::move(result), false);
-        const Clock::time_point after = Clock::now();
-        next = after + std::max<Clock::duration>(kBetweenUpdates, kSnapshotShare * (after - now));
-      };
-      const auto last = std::make_shared<RunResult>(simulate(*topology, own, on_progress));
-      if (finish) finish(*last, shared->interrupted);
-      tell(last, true);
-    } catch (const std::exception& error) {
-      QMetaObject::invokeMethod(
-          this,
-          [this, shared, why = words_of(error)] {
-            if (now_ != shared) return;
-            set_state(State::idle);
-            Q_EMIT failed(why);
-          },
-          Qt::QueuedConnection);
-    }
-  });
+      });
 }
 
-void RunJob::pause() {
+void SimulationJob::pause() {
   if (state_ != State::running) return;
   {
-    const std::lock_guard lock(now_->mutex);
-    now_->paused = true;
-    now_->paused_at = Clock::now();
+    const std::lock_guard lock(shared_state_->mutex);
+    shared_state_->paused = true;
+    shared_state_->paused_at = Clock::now();
   }
   set_state(State::paused);
 }
 
-void RunJob::go_on() {
+void SimulationJob::resume() {
   if (state_ != State::paused) return;
   {
-    const std::lock_guard lock(now_->mutex);
-    now_->paused = false;
-    now_->rested += Clock::now() - now_->paused_at;
+    const std::lock_guard lock(shared_state_->mutex);
+    shared_state_->paused = false;
+    shared_state_->paused_duration += Clock::now() - shared_state_->paused_at;
   }
-  now_->go_on.notify_all();
+  shared_state_->resumed.notify_all();
   set_state(State::running);
 }
 
-void RunJob::stop() {
-  if (!now_ || state_ == State::idle) return;
-  go_on();
-  now_->interrupted = true;
-  now_->go_on.notify_all();
+void SimulationJob::stop() {
+  if (!shared_state_ || state_ == State::idle) return;
+  resume();
+  shared_state_->interrupted = true;
+  shared_state_->resumed.notify_all();
 }
 
-std::string json_of(const Topology& topology, const RunResult& result) {
-  return cli::report_json({topology, result.campaign, result.outcome, result.estimates});
+std::string format_result_json(const Topology& topology, const RunResult& result) {
+  return report::report_json({topology, result.campaign, result.outcome, result.estimates});
 }
 
-std::string csv_of(const Topology& topology, const RunResult& result) {
-  return cli::report_csv({topology, result.campaign, result.outcome, result.estimates}, false);
+std::string format_result_csv(const Topology& topology, const RunResult& result) {
+  return report::report_csv({topology, result.campaign, result.outcome, result.estimates}, false);
 }
 
 }  // namespace nines::gui

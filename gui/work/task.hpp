@@ -1,4 +1,5 @@
-// Work on a thread of its own, so that the window never waits.
+// Runs work on background threads, so that the GUI stays responsive: `BackgroundTask` for any
+// function, `SimulationJob` for a simulation. The rest of this folder (export.hpp) saves charts.
 #pragma once
 
 #include <atomic>
@@ -11,74 +12,75 @@
 #include <QObject>
 #include <QString>
 
-#include "gui/charts/figures.hpp"
+#include "gui/charts/result_charts.hpp"
 #include "studies/exact/exact.hpp"
 #include "topologies/loading/prepared.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::gui {
 
-/// One piece of work at a time. What it returns is called on the thread of the window, unless it
-/// was cancelled meanwhile.
-class Task final : public QObject {
+/// Runs one function at a time on a worker thread. The `Completion` that the function returns is
+/// then called on the GUI thread, unless the task was cancelled in the meantime.
+class BackgroundTask final : public QObject {
   Q_OBJECT
  public:
-  using Done = std::function<void()>;
-  using Work = std::function<Done(const std::atomic<bool>& cancelled)>;
+  using Completion = std::function<void()>;
+  using Work = std::function<Completion(const std::atomic<bool>& cancelled)>;
 
-  explicit Task(QObject* parent = nullptr);
-  ~Task() override;
-  /// Cancels what is under way, without waiting for it, and starts.
+  explicit BackgroundTask(QObject* parent = nullptr);
+  ~BackgroundTask() override;
+  /// Cancels the current work without blocking, and starts `work` once that has ended.
   void start(Work work);
   void cancel();
-  bool running() const { return running_; }
+  bool is_running() const { return is_running_; }
 
  Q_SIGNALS:
-  void running_changed(bool running);
-  /// It could not be done; the text says why.
-  void failed(const QString& why);
+  void running_changed(bool is_running);
+  /// Emitted if the work throws. `message` is the exception's text.
+  void failed(const QString& message);
 
  private:
-  struct Shared;
-  std::shared_ptr<Shared> now_;
-  bool running_ = false;
+  struct SharedState;
+  std::shared_ptr<SharedState> shared_state_;
+  bool is_running_ = false;
   std::vector<std::thread> threads_;
 };
 
-/// Campaigns: start, pause, stop, and what is known so far, at most ten times a second.
-class RunJob final : public QObject {
+/// Runs a simulation that can be paused and stopped. Emits up to ten partial results a second.
+class SimulationJob final : public QObject {
   Q_OBJECT
  public:
   enum class State : unsigned char { idle, running, paused };
 
-  explicit RunJob(QObject* parent = nullptr);
-  ~RunJob() override;
+  explicit SimulationJob(QObject* parent = nullptr);
+  ~SimulationJob() override;
 
-  /// Is called with the last result, on the thread of the runs; `stopped` tells it to hurry.
-  using Finish = std::function<void(const RunResult&, const std::atomic<bool>& stopped)>;
-  void start(const PreparedPtr& topology, const Campaign& campaign, const Finish& finish = {});
+  /// Called on the worker thread with the final result. It should return early if `stopped` is set.
+  using FinishCallback = std::function<void(const RunResult&, const std::atomic<bool>& stopped)>;
+  void start(const PreparedTopologyPtr& topology, const Campaign& campaign,
+             const FinishCallback& on_finish = {});
   void pause();
-  void go_on();
-  /// What is known by then is kept, and told by `finished`.
+  void resume();
+  /// Stops the simulation early. The result so far is emitted by `updated` as the final one.
   void stop();
   State state() const { return state_; }
-  double spent_s() const;
+  double elapsed_s() const;
 
  Q_SIGNALS:
   void state_changed();
-  void updated(std::shared_ptr<const nines::RunResult> result, bool final);
-  void failed(const QString& why);
+  void updated(std::shared_ptr<const nines::RunResult> result, bool is_final);
+  void failed(const QString& message);
 
  private:
-  struct Shared;
+  struct SharedState;
   void set_state(State state);
   State state_ = State::idle;
-  std::shared_ptr<Shared> now_;
+  std::shared_ptr<SharedState> shared_state_;
   std::thread thread_;
 };
 
-/// What `nines run` would print of it as JSON, as CSV.
-std::string json_of(const Topology& topology, const RunResult& result);
-std::string csv_of(const Topology& topology, const RunResult& result);
+/// These two functions format `result` as `nines run` does for JSON and for CSV output.
+std::string format_result_json(const Topology& topology, const RunResult& result);
+std::string format_result_csv(const Topology& topology, const RunResult& result);
 
 }  // namespace nines::gui

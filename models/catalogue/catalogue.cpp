@@ -2,20 +2,20 @@
 
 namespace nines {
 
-// Each is made in its own file, in components or policies.
-Kind client_kind();
-Kind node_kind();
-Kind load_balancer_kind();
-Kind switch_kind();
-Kind router_kind();
-Kind firewall_kind();
-Kind wan_kind();
-Kind internet_kind();
-Kind storage_kind();
-Kind volume_kind();
-Kind stream_kind();
-Kind link_kind();
-Kind domain_kind();
+// Defined in models/components and models/policies.
+ComponentKind client_kind();
+ComponentKind node_kind();
+ComponentKind load_balancer_kind();
+ComponentKind switch_kind();
+ComponentKind router_kind();
+ComponentKind firewall_kind();
+ComponentKind wan_kind();
+ComponentKind internet_kind();
+ComponentKind storage_kind();
+ComponentKind volume_kind();
+ComponentKind stream_kind();
+ComponentKind link_kind();
+ComponentKind domain_kind();
 
 Policy active_active_policy();
 Policy active_standby_policy();
@@ -27,8 +27,8 @@ Policy primary_replica_policy();
 Policy quorum_policy();
 Policy raid_policy();
 
-const std::vector<Kind>& all_kinds() {
-  static const std::vector<Kind> kinds{
+const std::vector<ComponentKind>& all_kinds() {
+  static const std::vector<ComponentKind> kinds{
       client_kind(),   node_kind(),   load_balancer_kind(), switch_kind(),  router_kind(),
       firewall_kind(), wan_kind(),    internet_kind(),      storage_kind(), volume_kind(),
       link_kind(),     domain_kind(), stream_kind()};
@@ -41,25 +41,25 @@ const std::vector<Policy>& all_policies() {
         active_active_policy(), active_standby_policy(), cache_policy(),
         multi_primary_policy(), pause_minority_policy(), primary_replica_policy(),
         queue_policy(),         quorum_policy(),         raid_policy()};
-    // The key `policy` of each names them all.
+    // The first key of each policy is `policy`, which accepts the name of any policy.
     std::vector<std::string> names;
-    for (const Policy& policy : all) names.push_back(policy.record.name);
-    for (Policy& policy : all) policy.record.parameters.front().words = names;
+    for (const Policy& policy : all) names.push_back(policy.schema.name);
+    for (Policy& policy : all) policy.schema.parameters.front().keywords = names;
     return all;
   }();
   return policies;
 }
 
-const Kind* find_kind(const std::string& name) {
-  for (const Kind& kind : all_kinds()) {
-    if (kind.record.name == name) return &kind;
+const ComponentKind* find_kind(const std::string& name) {
+  for (const ComponentKind& kind : all_kinds()) {
+    if (kind.schema.name == name) return &kind;
   }
   return nullptr;
 }
 
 const Policy* find_policy(const std::string& name) {
   for (const Policy& policy : all_policies()) {
-    if (policy.record.name == name) return &policy;
+    if (policy.schema.name == name) return &policy;
   }
   return nullptr;
 }

@@ -1,4 +1,4 @@
-// The catalogue: every kind of component and every policy.
+// The catalogue: the registry of all component kinds and group policies. Add new ones here.
 #pragma once
 
 #include <vector>
@@ -8,12 +8,12 @@
 
 namespace nines {
 
-/// Links, domains and streams are kinds too, of sections of their own.
-const std::vector<Kind>& all_kinds();
+/// Includes links, domains and replication streams, which have their own YAML sections.
+const std::vector<ComponentKind>& all_kinds();
 const std::vector<Policy>& all_policies();
 
-/// Null if there is none of that name.
-const Kind* find_kind(const std::string& name);
+/// Both return null if the name is unknown.
+const ComponentKind* find_kind(const std::string& name);
 const Policy* find_policy(const std::string& name);
 
 }  // namespace nines

@@ -2,29 +2,32 @@
 
 namespace nines {
 
-MeasureId CompiledGroup::count(const Measure& measure, ModelBuilder& model) {
-  const auto known = std::ranges::find(counted, &measure, [](const auto& of) { return of.first; });
-  if (known != counted.end()) return known->second;
-  return counted.emplace_back(&measure, model.measure(name + "/" + std::string(measure.key)))
+MeasureId CompiledGroup::add_measure(const Measure& measure, ModelBuilder& model) {
+  const auto it =
+      std::ranges::find(extra_measures, &measure, [](const auto& entry) { return entry.first; });
+  if (it != extra_measures.end()) return it->second;
+  return extra_measures
+      .emplace_back(&measure, model.add_measure(name + "/" + std::string(measure.key)))
       .second;
 }
 
-void leaves_for(CompiledComponent& component, SignalId stays, ModelBuilder& model) {
-  component.stays = component.stays == kNone<SignalId>
-                        ? stays
-                        : model.gate(component.name + "/stays", 2, {component.stays, stays});
-  if (component.announced == kNone<CellId>) {
-    component.announced = model.cell({component.name + "/announced", 0, 1, 1});
-    model.govern(component.id);  // its clocks stand still while it is away
+void add_leave_reason(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model) {
+  component.not_leaving =
+      component.not_leaving == kNone<SignalId>
+          ? not_leaving
+          : model.add_gate(component.name + "/stays", 2, {component.not_leaving, not_leaving});
+  if (component.drain_announced == kNone<CellId>) {
+    component.drain_announced = model.add_cell({component.name + "/announced", 0, 1, 1});
+    model.mark_controlled(component.id);  // its failure clocks stop while it is out of service
   }
 }
 
-std::vector<const CompiledComponent*> leaves_of(const CompiledGroup::Member& member) {
+std::vector<const CompiledComponent*> leaf_components(const CompiledGroup::Member& member) {
   if (member.component != nullptr) return {member.component};
   std::vector<const CompiledComponent*> leaves;
   for (const CompiledGroup::Member& inner : member.group->members) {
-    const auto below = leaves_of(inner);
-    leaves.insert(leaves.end(), below.begin(), below.end());
+    const auto nested = leaf_components(inner);
+    leaves.insert(leaves.end(), nested.begin(), nested.end());
   }
   return leaves;
 }

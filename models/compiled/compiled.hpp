@@ -1,5 +1,6 @@
-// What a topology becomes: components and groups with their signals, for whoever counts or compiles
-// on.
+// The compiled form of a topology: its components and groups, with their signals and cells in the
+// model. Policies, mechanisms and measures build on these structs, so start here. service.hpp adds
+// services, and serving.hpp computes their availability and throughput from the current state.
 #pragma once
 
 #include <algorithm>
@@ -11,324 +12,331 @@
 #include <vector>
 
 #include "engine/contract/builder.hpp"
-#include "models/compiled/mixed_keys.hpp"
+#include "models/compiled/replica_placement.hpp"
 #include "models/declarations/measure.hpp"
 #include "models/declarations/settings.hpp"
 
 namespace nines {
 
-/// A mode as compiled: what services, crews and domains need to know of it.
+/// The properties of a failure mode that services, crews and domains need.
 struct CompiledMode {
-  std::string name;  ///< "disk"
-  std::string like;  ///< the same or, of a scripted fault, the name of the mode that it imitates
+  std::string name;          ///< e.g. "disk"
+  std::string behaves_like;  ///< `name`, or the mode that a scripted fault imitates
   ModeId id{};
-  double capacity_factor = 1.0;  ///< below 1: degraded
-  double repair_cost = 0.0;      ///< of each repair
-  double repair_s = 0.0;         ///< mean duration of a repair
+  double capacity_factor = 1.0;  ///< below 1: the mode only degrades the component
+  double repair_cost = 0.0;      ///< per repair
+  double mean_repair_s = 0.0;
   bool destroys_data = false;
-  bool brought_about = false;  ///< by people, whose mistake or experiment it is
-  /// How the component looks to others while it lasts.
-  enum class Shows : unsigned char {
-    refused,  ///< the process is gone, its host refuses
-    hangs,    ///< it accepts and never answers
-    silent,   ///< nothing comes back
-    errors,   ///< it answers, with errors
-    mute,     ///< it serves on, but its heartbeats and advertisements stop
+  bool human_caused = false;  ///< triggered by human error or by a chaos experiment
+  /// How the failed component appears to its peers and clients.
+  enum class FailureSign : unsigned char {
+    refused,  ///< the process is gone, and its host refuses connections
+    hangs,    ///< accepts connections but never responds
+    silent,   ///< sends no packets at all
+    errors,   ///< responds with errors
+    mute,     ///< keeps serving, but stops sending heartbeats and advertisements
   };
-  Shows shows = Shows::refused;
+  FailureSign sign = FailureSign::refused;
   bool takes_down() const {
-    return capacity_factor == 1.0 && strikes.empty() && shows != Shows::mute;
+    return capacity_factor == 1.0 && common_cause_mode.empty() && sign != FailureSign::mute;
   }
-  std::string strikes;  ///< the mode in which members of the domain fail; empty: it masks them
-  double strike_probability = 1.0;
+  /// For a domain: the failure mode that this failure triggers in the members. Empty: the members
+  /// are only unusable while the domain is down.
+  std::string common_cause_mode;
+  double common_cause_probability = 1.0;
 };
 
 struct CompiledComponent;
 struct CompiledGroup;
 
-/// What a component, group or service needs: this or that.
-struct CompiledNeed {
+/// A dependency on a component or on a group. Exactly one pointer is set.
+struct CompiledDependency {
   const CompiledComponent* component = nullptr;
   const CompiledGroup* group = nullptr;
 };
-/// One of these must be available, and reached.
-using CompiledClause = std::vector<CompiledNeed>;
+/// Alternative dependencies, of which at least one must be available and reachable.
+using CompiledAnyOf = std::vector<CompiledDependency>;
 
-/// A component as compiled.
 struct CompiledComponent {
   std::string name;
-  ComponentId id = kNone<ComponentId>;  ///< none: it is no part of the model (a client)
+  ComponentId id = kNone<ComponentId>;  ///< kNone: not part of the model (a client)
   SignalId up = kNone<SignalId>;
-  SignalId powered = kNone<SignalId>;  ///< none of its domains is down; none: it is in none
-  SignalId usable = kNone<SignalId>;   ///< up, powered, hosted, and what it needs is there
-  SignalId host = kNone<SignalId>;     ///< the host on which it runs is usable; none: it has none
-  SignalId ready = kNone<SignalId>;    ///< it has started on its host
-  std::vector<SignalId> placed_on;     ///< by host that it may run on: it is there
-  /// Each is false while it has not got all of its data back: it is no healthy member then.
-  std::vector<SignalId> data;
-  // Of what may leave on purpose; none: it does not.
-  SignalId there = kNone<SignalId>;    ///< scaling has not taken it away
-  SignalId present = kNone<SignalId>;  ///< it is not away for planned work
-  SignalId stays = kNone<SignalId>;    ///< nor has it been told to leave, whatever for
-  CellId told = kNone<CellId>;         ///< 0: to leave for planned work
-  CellId kept = kNone<CellId>;         ///< 0: of a host, because little runs there
-  CellId announced = kNone<CellId>;    ///< not 0: the balancer was told that it leaves
-  /// After the work called so it has that many times its capacity.
-  struct Size {
-    std::string by;
-    SignalId old{};  ///< true before
-    double factor = 1.0;
+  SignalId domains_up = kNone<SignalId>;  ///< all its failure domains are up; kNone: in no domain
+  SignalId usable = kNone<SignalId>;      ///< up, with its domains, host and dependencies available
+  SignalId host_usable = kNone<SignalId>;  ///< kNone: the component has no host
+  SignalId started_on_host = kNone<SignalId>;
+  std::vector<SignalId> placed_on;  ///< by candidate host: true while placed on that host
+  /// Signals that are false while its data is incomplete, which makes it an unhealthy member.
+  std::vector<SignalId> has_data;
+  // For a component that can be taken out of service on purpose; otherwise kNone.
+  SignalId is_present = kNone<SignalId>;   ///< false while scaled in
+  SignalId in_service = kNone<SignalId>;   ///< false while out of service for maintenance
+  SignalId not_leaving = kNone<SignalId>;  ///< false once asked to leave, for any reason
+  CellId keep_running = kNone<CellId>;     ///< 0: asked to stop for maintenance
+  CellId still_needed = kNone<CellId>;     ///< 0: an underused host that is to be removed
+  CellId drain_announced = kNone<CellId>;  ///< not 0: the load balancer is notified of a drain
+  /// A change of capacity, which takes effect when the named maintenance has updated the component.
+  struct Resize {
+    std::string maintenance_name;
+    SignalId has_old_size{};
+    double capacity_factor = 1.0;
   };
-  std::vector<Size> sizes;
-  double followed_after_s = 0.0;  ///< of a primary that leaves: clients write to it for so long
-  /// Each is true while some component runs on it that would move elsewhere.
-  std::vector<SignalId> carries;
-  /// What releases may do to it: a share of its answers fails while the signal is false.
-  struct Errors {
-    std::string of;  ///< the release, if it is a bad version
-    SignalId right{};
-    double share = 0.0;
-    std::string blamed = "bad " + of;
+  std::vector<Resize> resizes;
+  double propagation_delay_s = 0.0;  ///< time for which clients still write to a departing primary
+  /// On a host: one signal per movable workload, true while the workload runs here.
+  std::vector<SignalId> hosted;
+  /// A release that makes `error_share` of the component's responses fail while `is_ok` is false.
+  struct ErrorSource {
+    std::string release;  ///< name of the release that has the bad version
+    SignalId is_ok{};
+    double error_share = 0.0;
+    std::string cause_label = "bad " + release;
   };
-  std::vector<Errors> errors;
-  /// Signals that are false while it waits for something though nothing is down.
+  std::vector<ErrorSource> error_sources;
+  /// Signals that are false while the component waits with nothing down, each with a label.
   std::vector<std::pair<SignalId, std::string>> waits;
   std::optional<double> capacity_per_s;
-  int concurrency = 1;      ///< how many requests it works on at once
-  double rent_per_s = 0.0;  ///< what it costs to run
-  double price = 0.0;       ///< to buy it; 0 if it is owned already
-  double latency_s = 0.0;   ///< of a link or a device, one way
-  bool restarts = false;
+  int concurrency = 1;  ///< number of requests processed at once
+  double running_cost_per_s = 0.0;
+  double purchase_price = 0.0;  ///< 0 if already owned
+  double latency_s = 0.0;       ///< one-way latency of a link or network device
+  bool has_restart = false;
   bool forwards = false;
-  bool bridges = false;   ///< it forwards within one network segment: a switch
-  bool attached = false;  ///< storage without a link: whoever needs it reaches it
+  bool is_switch = false;        ///< forwards within one network segment
+  bool direct_attached = false;  ///< storage without a link, which all its users reach
   std::vector<CompiledMode> modes;
-  std::vector<const CompiledComponent*> depends;  ///< whatever `usable` reads besides itself
+  std::vector<const CompiledComponent*> depends_on;  ///< other components that `usable` reads
   std::vector<const CompiledGroup*> depends_on_groups;
-  std::vector<CompiledClause> needs;  ///< what it must reach, beyond `usable`
-  /// All of its dependencies, reached over the network or not. Their failed requests are its own.
-  std::vector<CompiledClause> calls;
+  std::vector<CompiledAnyOf> must_reach;  ///< dependencies to reach over the network
+  /// All dependencies, local or remote. Requests that fail there also fail at this component.
+  std::vector<CompiledAnyOf> calls;
 };
 
-/// Where writes come from: a number of an evaluation, per second; or, of a service without a
-/// workload, one a second while it is available.
-struct CompiledWrites {
+/// A source of writes to a group. With a workload, the rate per second is number `rate_number` of
+/// `evaluation`. Without one, the rate is one write per second while `available` is true.
+struct WriteSource {
   EvaluationId evaluation = kNone<EvaluationId>;
-  std::size_t number = 0;
-  std::size_t former = 0;  ///< another number: of those, what only former primaries get
+  std::size_t rate_number = 0;
+  /// Index of the number for the part of that rate that only former primaries get.
+  std::size_t former_primary_number = 0;
   SignalId available = kNone<SignalId>;
   double offered_per_s = 0.0;
-  double share = 1.0;  ///< of writes in what that number counts: reads may go the same way
+  double write_share = 1.0;  ///< fraction of that rate that is writes rather than reads
 };
 
-/// A group as compiled. It stands while at least `need` of its members do, and its conditions hold.
+/// A group. It is available while `min_healthy` members are available and all `conditions` hold.
 struct CompiledGroup {
   std::string name;
   struct Member {
-    const CompiledComponent* component = nullptr;  ///< this or
-    const CompiledGroup* group = nullptr;          ///< that
-    SignalId usable{};                             ///< the component is usable; the group stands
-    std::vector<SignalId> conditions = {};         ///< more that it needs: its data is whole
-    /// False while its data are gone or not all copied back: it is not healthy then, though it
-    /// runs. None: it always has its data.
+    const CompiledComponent* component = nullptr;  ///< null if the member is a nested group
+    const CompiledGroup* group = nullptr;          ///< null if the member is a component
+    SignalId usable{};  ///< the component is usable, or the nested group is available
+    std::vector<SignalId> conditions = {};  ///< further requirements, such as complete data
+    /// False while the member's data is lost or not fully restored, which makes it unhealthy even
+    /// if it runs. kNone: it always has its data.
     SignalId has_data = kNone<SignalId>;
-    /// False while it is behind in another way: it lacks writes, or its cache is cold. It serves,
-    /// but planned work waits for it. None: it never is.
+    /// False while the member is missing writes or has a cold cache. It still serves, but
+    /// maintenance waits for it. kNone: it never lags.
     SignalId has_caught_up = kNone<SignalId>;
-    CellId active = kNone<CellId>;  ///< not 0 while it is in service; none: always is
-    /// Not 0 while it has the requests that it would get in service: they may be tried there again
-    /// for a while before they fail. None: as `active`.
-    CellId asked = kNone<CellId>;
-    int answers = 1;                ///< where answers are waited for, as how many its counts
-    CellId doing = kNone<CellId>;   ///< with roles that are taken over: a Doing
-    CellId stale = kNone<CellId>;   ///< the same: it is active, but another has taken its place
-    CellId warm = kNone<CellId>;    ///< of a cache: 0 while it is empty
-    CellId lacks = kNone<CellId>;   ///< not 0 while it lacks writes: its answers are stale
-    CellId behind = kNone<CellId>;  ///< the same, whoever it answers: for alerts
-    /// What brings writes to a copy.
-    struct Feed {
-      const CompiledComponent* stream = nullptr;  ///< none: none of its own
-      const Settings* settings = nullptr;         ///< of that
-      std::optional<std::size_t> from = {};       ///< a member; none: it comes from the primary
-      FluidId behind = kNone<FluidId>;  ///< acknowledged writes that it lacks; none: not followed
-      FluidId unsent = kNone<FluidId>;  ///< of an asynchronous stream, those not sent yet
+    CellId active = kNone<CellId>;  ///< not 0 while active or in rotation; kNone: always active
+    /// Not 0 while the member's share of requests is sent to it, including retries on the same
+    /// member. kNone: use `active`.
+    CellId receives_requests = kNone<CellId>;
+    int ack_votes = 1;  ///< number of votes that this member's acknowledgement counts for
+    CellId failover_state = kNone<CellId>;  ///< a `FailoverState`, in a group with failover
+    CellId superseded = kNone<CellId>;      ///< not 0 while still active although another took over
+    CellId cache_warm = kNone<CellId>;      ///< 0 while the member's cache is empty
+    CellId missing_writes = kNone<CellId>;  ///< not 0 while its responses are stale
+    CellId is_lagging = kNone<CellId>;      ///< not 0 while missing writes; read by alerts
+    /// The route by which writes reach a replica.
+    struct ReplicationFeed {
+      const CompiledComponent* stream = nullptr;      ///< null: no replication stream is declared
+      const Settings* settings = nullptr;             ///< the settings of `stream`
+      std::optional<std::size_t> source_member = {};  ///< nullopt: fed by the primary
+      /// Acknowledged writes not yet received; kNone: not tracked.
+      FluidId backlog = kNone<FluidId>;
+      FluidId unsent_writes = kNone<FluidId>;  ///< not yet sent by an asynchronous stream
     };
-    Feed feed = {};
+    ReplicationFeed feed = {};
     const std::string& name() const { return component != nullptr ? component->name : group->name; }
   };
   std::vector<Member> members;
-  int need = 1;
-  /// The same members as reads see them, where they ask otherwise than writes; of a queue, as those
-  /// see them who take from it. None: alike.
-  std::unique_ptr<CompiledGroup> for_reads;
-  const CompiledGroup* reads_of = nullptr;  ///< of such members: whose they are, with its waits
-  bool is_selection = false;                ///< only the parts of some work or experiment
-  bool networked = false;                   ///< members need not reach one another
-  double hit_ratio = 0.0;                   ///< of a cache: of the reads, those that it has
-  bool tells_use = false;        ///< how much of its members' capacity is used matters to it
-  bool asks_who_serves = false;  ///< who could serve matters to it, though it has no roles
-  int answers = 1;               ///< whoever serves waits for so many, its own among them
-  MixedCopies mixed = {};        ///< of shards: where their keys have copies on any member
-  /// Of the first of such shards: the members of all of them together, as requests see them.
-  std::unique_ptr<CompiledGroup> together;
-  /// Where some members serve and others stand by.
+  int min_healthy = 1;
+  /// The same members as seen by reads or by a queue's consumers, if their requirements differ from
+  /// those of writes; otherwise null.
+  std::unique_ptr<CompiledGroup> read_group;
+  /// In a `read_group`: the owner, whose `waits` apply.
+  const CompiledGroup* read_group_of = nullptr;
+  bool is_target_list = false;     ///< only lists the targets of maintenance or an experiment
+  bool has_network = false;        ///< links are modelled, so members can be partitioned
+  double hit_ratio = 0.0;          ///< fraction of reads that a cache group can answer
+  bool needs_usage = false;        ///< the utilisation of its members must be computed
+  bool needs_could_serve = false;  ///< needs `PolicyInputs::could_serve` despite having no roles
+  int required_acks = 1;           ///< votes that a serving member waits for, including its own
+  ReplicaPlacement key_placement = {};  ///< for shards whose keys may be on any member
+  /// In the first shard with `key_placement`: all the shards as one group, as requests see them.
+  std::unique_ptr<CompiledGroup> merged_shards;
+  /// Settings of a group with active and standby members.
   struct Roles {
-    int places = 0;       ///< how many are to be active; 0: there are no roles, all serve
-    bool fences = false;  ///< a member that lives may be switched off
+    int active_count = 0;      ///< target number of active members; 0: no roles, all serve
+    bool has_fencing = false;  ///< a live member may be powered off
   };
   Roles roles;
   std::vector<SignalId> conditions;
-  std::vector<const CompiledComponent*> depends;  ///< whatever the conditions read
+  std::vector<const CompiledComponent*> depends_on;  ///< components that `conditions` read
   std::vector<const CompiledGroup*> depends_on_groups;
-  std::vector<CompiledClause> needs;  ///< what each member must reach
-  std::vector<CompiledClause> calls;  ///< see `CompiledComponent::calls`
-  /// A balancer deals requests out to the members that it takes for well, whether they are or not.
-  struct Balance {
-    enum class By : unsigned char { even, weights, connections };
-    By by = By::even;
-    std::vector<double> weights;       ///< by member; of `connections` none
-    std::vector<std::uint8_t> backup;  ///< by member: only while none of the others is in view
-    double skew = 0.0;                 ///< how much more than even the first in view gets
-    /// Whether a request that meets a failed member in time goes to another one, by how the failure
-    /// shows: refused, hangs, silent, errors.
-    std::array<bool, 4> retried{};
-    /// How long it keeps its connection to that member, likewise.
+  std::vector<CompiledAnyOf> must_reach;  ///< dependencies that each member must reach
+  std::vector<CompiledAnyOf> calls;       ///< see `CompiledComponent::calls`
+  /// How a load balancer distributes requests over the members in rotation, even failed ones.
+  struct LoadBalancing {
+    enum class Algorithm : unsigned char { even, weighted, least_connections };
+    Algorithm algorithm = Algorithm::even;
+    std::vector<double> weights;          ///< by member; empty for `least_connections`
+    std::vector<std::uint8_t> is_backup;  ///< by member: used only if no other is in rotation
+    double skew = 0.0;  ///< extra load, beyond an even share, on the first member in rotation
+    /// By `FailureSign`, except `mute`: whether a request that hits a failed member is retried on
+    /// another member before the client gives up.
+    std::array<bool, 4> retried_elsewhere{};
+    /// By `FailureSign`, except `mute`: how long a request stays connected to a failed member.
     std::array<double, 4> fails_after_s{};
   };
-  Balance balance;
-  /// Signals that are false while the group waits for something though nothing is down, and how
-  /// blame calls that: "restore".
+  LoadBalancing balancing;
+  /// Signals that are false while the group waits with nothing down, each with the label under
+  /// which that downtime is reported, such as "restore".
   std::vector<std::pair<SignalId, std::string>> waits;
-  std::vector<SignalId> pauses;  ///< those conditions that are true again by themselves
-  double longest_wait_s = 0.0;   ///< mean; beyond the repairs of its components
-  /// Where there are as many members as the load asks for.
-  struct Scaled {
-    CellId wanted{};
-    int most = 0;
-    double enough_for = 0.0;  ///< so many members' work without asking for more
+  std::vector<SignalId> pause_conditions;  ///< the `conditions` that recover by themselves
+  double longest_mean_wait_s = 0.0;        ///< excludes the repair times of components
+  /// The size and limit of a group that scales with its load.
+  struct AutoscalingState {
+    CellId desired_size{};
+    int max_size = 0;
+    /// Load, in units of one member's capacity, above which `max_size` members are too few.
+    double max_tolerated_load = 0.0;
   };
-  std::optional<Scaled> scaled;
-  /// What its members have cost while they were there, where they come and go; none: nothing.
-  FluidId rent = kNone<FluidId>;
-  /// Prices of members that come and go. The cell is 1 from when the member is first ordered.
+  std::optional<AutoscalingState> autoscaling;
+  /// The running cost so far of members that come and go; kNone if there is no such cost.
+  FluidId accrued_cost = kNone<FluidId>;
+  /// Purchase prices of members that come and go. The cell turns 1 when the member is first
+  /// ordered.
   std::vector<std::pair<CellId, double>> purchases;
-  /// Where overload may feed itself.
-  struct Overload {
-    SignalId in_time{};                   ///< false while whatever it serves comes too late
-    SignalId busy{};                      ///< true while something waits
-    double load_if_late = 1.0;            ///< so many times the requests come then,
-    double more_per_s = 0.0;              ///< and that many more,
-    double most_if_late = 1.0;            ///< but no more than so many times the requests
-    SignalId has_room = kNone<SignalId>;  ///< false while no more may wait; none: there is no bound
-    SignalId serves = kNone<SignalId>;    ///< false while its members are restarted against that
+  /// State and retry settings of a group whose overload can sustain itself through retries.
+  struct OverloadState {
+    SignalId on_time{};      ///< false while all responses arrive after the client's timeout
+    SignalId has_backlog{};  ///< true while requests are queued
+    double retry_load_factor = 1.0;    ///< multiplies the load while responses are late
+    double extra_retries_per_s = 0.0;  ///< added to the load while responses are late
+    double max_load_factor = 1.0;      ///< caps the load with retries, relative to the normal load
+    SignalId queue_has_space = kNone<SignalId>;  ///< false while full; kNone: unbounded queue
+    /// False while members restart to clear the overload.
+    SignalId not_restarting = kNone<SignalId>;
   };
-  std::optional<Overload> overload;
-  /// What is counted of its failovers. Signals are false while what they say lasts.
-  struct Failovers {
-    struct Watched {
-      SignalId unnoticed{};  ///< a failure is not noticed
-      MeasureId noticed{};
+  std::optional<OverloadState> overload;
+  /// The measures and signals from which failover statistics are collected.
+  struct FailoverMeasures {
+    struct MonitoredMember {
+      SignalId no_undetected_failure{};
+      MeasureId detections{};
     };
-    std::vector<Watched> watched;
-    MeasureId begun = kNone<MeasureId>;      ///< takeovers begun, whatever became of them
-    MeasureId done = kNone<MeasureId>;       ///< that came to their end
-    MeasureId failed = kNone<MeasureId>;     ///< that did not
-    MeasureId unfounded = kNone<MeasureId>;  ///< of those begun or, of members in view, marked
-                                             ///< down: nothing had failed
-    MeasureId returned = kNone<MeasureId>;   ///< failbacks
-    SignalId split = kNone<SignalId>;        ///< more are active than should be
-    SignalId electing = kNone<SignalId>;     ///< false while a leader is elected
-    bool any() const { return !watched.empty() || begun != kNone<MeasureId>; }
+    std::vector<MonitoredMember> monitored;
+    MeasureId started = kNone<MeasureId>;  ///< failovers started, whatever their outcome
+    MeasureId completed = kNone<MeasureId>;
+    MeasureId failed = kNone<MeasureId>;
+    MeasureId false_alarms = kNone<MeasureId>;  ///< failovers or ejections with no real failure
+    MeasureId failbacks = kNone<MeasureId>;
+    SignalId no_split_brain = kNone<SignalId>;  ///< false while too many members are active
+    SignalId not_electing = kNone<SignalId>;    ///< false during a leader election
+    bool any() const { return !monitored.empty() || started != kNone<MeasureId>; }
   };
-  Failovers failovers;
-  /// What is counted of its data, where it has copies.
-  struct Copies {
-    MeasureId lost = kNone<MeasureId>;         ///< acknowledged writes; none: not followed
-    MeasureId data_losses = kNone<MeasureId>;  ///< of all copies; none: nothing destroys them
-    std::vector<CompiledWrites> writes = {};   ///< where they come from
-    bool endless = false;  ///< without a backup a loss of all data takes all that was ever written
-    bool promotes = true;  ///< what only former primaries get is lost when they stop
-    double longest_lag_s = 0.0;  ///< of the copy that lags most, on average
-    /// Whether its writes are counted: they have a workload.
-    bool counted() const {
-      return std::ranges::any_of(writes,
-                                 [](const CompiledWrites& w) { return w.offered_per_s > 0; });
+  FailoverMeasures failovers;
+  /// The measures and write sources from which data-loss statistics are collected.
+  struct ReplicationMeasures {
+    MeasureId lost_writes = kNone<MeasureId>;  ///< acknowledged writes; kNone: not tracked
+    MeasureId data_losses = kNone<MeasureId>;  ///< losses of all replicas; kNone: cannot happen
+    std::vector<WriteSource> writes = {};
+    bool unbounded_loss = false;     ///< no backup, so a total loss takes every write ever made
+    bool loses_split_writes = true;  ///< writes that reach only a former primary are lost
+    double max_mean_lag_s = 0.0;     ///< mean lag of the slowest replica
+    /// True if any source has a workload, so that lost writes can be counted.
+    bool has_workload() const {
+      return std::ranges::any_of(writes, [](const WriteSource& w) { return w.offered_per_s > 0; });
     }
   };
-  std::optional<Copies> copies;
-  SignalId backups = kNone<SignalId>;  ///< false while nothing makes any; none: always
-  /// Of a primary or leader: what is under way when it fails, nobody knows whether it is done.
-  struct Interrupted {
-    MeasureId leader{};                       ///< it has failed
-    std::vector<CompiledWrites> writes = {};  ///< that go through it
+  std::optional<ReplicationMeasures> replication;
+  SignalId backups_running = kNone<SignalId>;  ///< false while no backups are made; kNone: always
+  /// Tracks the writes in flight when a primary or leader fails, whose outcome is unknown.
+  struct InFlightWrites {
+    MeasureId leader_failures{};
+    std::vector<WriteSource> writes = {};  ///< writes that pass through the leader
   };
-  std::optional<Interrupted> interrupted;
-  /// Of a queue: what waits in it.
-  struct Buffer {
-    FluidId waiting{};
-    double size = 0.0;                        ///< infinite: there is no bound
-    std::vector<CompiledWrites> takes = {};   ///< what it has acknowledged
-    std::vector<CompiledWrites> passes = {};  ///< what those behind it would take
+  std::optional<InFlightWrites> in_flight;
+  /// The backlog of a message queue, and the flows into and out of it.
+  struct QueueMeasures {
+    FluidId backlog{};
+    double capacity = 0.0;                  ///< infinite: unbounded
+    std::vector<WriteSource> inflow = {};   ///< writes that the queue acknowledges
+    std::vector<WriteSource> outflow = {};  ///< writes that the consumers could accept
   };
-  std::optional<Buffer> buffer;
-  /// Work of a crew on the group: the timer stands still, when it is started with the law, until
-  /// somebody of the crew is at it.
-  struct Task {
+  std::optional<QueueMeasures> queue;
+  /// A manual task on the group. When `timer` is started with `duration`, it stays paused until a
+  /// member of `crew` works on the task.
+  struct CrewTask {
     std::string crew;
     TimerId timer{};
-    LawId law{};
+    DistributionId duration{};
   };
-  std::vector<Task> tasks;
-  /// `crew` may be empty: the timer runs by itself.
-  void done_by(const std::string& crew, TimerId timer, LawId law) {
-    if (!crew.empty()) tasks.push_back({crew, timer, law});
+  std::vector<CrewTask> crew_tasks;
+  /// Does nothing if `crew` is empty: the timer then runs unattended.
+  void add_crew_task(const std::string& crew, TimerId timer, DistributionId duration) {
+    if (!crew.empty()) crew_tasks.push_back({crew, timer, duration});
   }
-  /// What else is counted of it: measures that its policy declares.
-  std::vector<std::pair<const Measure*, MeasureId>> counted;
-  /// Adds a measure to these, once.
-  MeasureId count(const Measure& measure, ModelBuilder& model);
-  /// Whether some member may be told to leave, and so to hand over what it does.
-  bool is_left() const {
+  /// Further measures that the group's policy declares.
+  std::vector<std::pair<const Measure*, MeasureId>> extra_measures;
+  /// Adds `measure` to `extra_measures` unless it is already listed, and returns its id.
+  MeasureId add_measure(const Measure& measure, ModelBuilder& model);
+  /// True if any member can be asked to leave, and so to hand over its role.
+  bool members_may_leave() const {
     return std::ranges::any_of(members, [](const Member& member) {
-      return member.component != nullptr && member.component->stays != kNone<SignalId>;
+      return member.component != nullptr && member.component->not_leaving != kNone<SignalId>;
     });
   }
-  /// Whether anything is counted of it.
-  bool tells() const {
-    return failovers.any() || copies.has_value() || buffer.has_value() || !counted.empty();
+  bool has_measures() const {
+    return failovers.any() || replication.has_value() || queue.has_value() ||
+           !extra_measures.empty();
   }
-  std::shared_ptr<void> notes;  ///< of its policy, from `prepare` to `react`
-  /// As if all reached one another; none: nobody asked.
-  SignalId stands = kNone<SignalId>;
+  /// The policy's private data, passed from `Policy::prepare` to `Policy::add_reactions`.
+  std::shared_ptr<void> policy_data;
+  /// Whether the group is available, ignoring network partitions. kNone: no signal was needed.
+  SignalId is_available = kNone<SignalId>;
 };
 
-/// One more reason for a component to leave: the signal is false then. Its clocks may stand still.
-void leaves_for(CompiledComponent& component, SignalId stays, ModelBuilder& model);
+/// Adds a reason for `component` to leave service: it is asked to leave while `not_leaving` is
+/// false.
+void add_leave_reason(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model);
 
-/// All components below a member, at any depth.
-std::vector<const CompiledComponent*> leaves_of(const CompiledGroup::Member& member);
+/// Returns all components in `member`, descending into nested groups.
+std::vector<const CompiledComponent*> leaf_components(const CompiledGroup::Member& member);
 
-/// What the members of a group can see.
-struct GroupView {
-  /// Member i could serve if it had the role: it is usable and, in a network, reached from those
-  /// before it and reaching those after it.
+/// The signals and rates that a group's policy needs from the network and from the services.
+struct PolicyInputs {
+  /// By member: true if it could serve when given the active role. It must be usable and, in a
+  /// network, connected to the previous and next steps of the request path.
   std::vector<SignalId> could_serve;
-  /// Members i and j reach each other; none: always. Empty where members do not watch one another.
-  std::vector<std::vector<SignalId>> reach;
-  double offered_per_s = 0.0;  ///< by all services that pass the group, at a load of 100 %
-  /// Of a group that asks for it: who tells how much of its members' capacity is used.
-  EvaluationId use = kNone<EvaluationId>;
-  std::size_t first_of_use = 0;  ///< number
-  std::vector<CompiledWrites> writes;
-  std::vector<CompiledWrites> behind;  ///< of a queue: the same as those behind it take them
+  /// [i][j]: members i and j reach each other (kNone: always). Empty if members need no contact.
+  std::vector<std::vector<SignalId>> reachable;
+  double offered_per_s = 0.0;  ///< total of all services that use the group, at 100 % load
+  /// The evaluation that computes the group's `GroupUsage`; kNone unless `needs_usage` is set.
+  EvaluationId usage_evaluation = kNone<EvaluationId>;
+  std::size_t first_usage_number = 0;  ///< index into the numbers of `usage_evaluation`
+  std::vector<WriteSource> writes;
+  std::vector<WriteSource> consumer_writes;  ///< for a queue: the writes that its consumers accept
   const CompiledComponent* witness = nullptr;
-  std::vector<SignalId> reach_witness;  ///< by member; none: always
-  /// Of a shard whose primary is voted for by those of all shards: their members.
+  std::vector<SignalId> witness_reachable;  ///< by member; kNone: always reachable
+  /// A member of any shard, in a cluster where the primaries of all shards vote on a failover.
   struct Voter {
     const CompiledGroup::Member* member = nullptr;
-    std::vector<SignalId> reach = {};  ///< by member of this group; none: always; empty: all do
+    std::vector<SignalId> reachable = {};  ///< by member of this group; kNone or empty: always
   };
-  std::vector<std::vector<Voter>> shards;
+  std::vector<std::vector<Voter>> shard_voters;
 };
 
 }  // namespace nines

@@ -6,22 +6,22 @@
 
 namespace nines {
 
-std::vector<std::size_t> coupled(const std::vector<ServiceSpec>& specs) {
+std::vector<std::size_t> coupled_service_sets(const std::vector<ServiceSpec>& specs) {
   std::vector<std::size_t> rank(specs.size());
   std::vector<std::size_t> parent(specs.size());
   boost::disjoint_sets<std::size_t*, std::size_t*> sets(rank.data(), parent.data());
-  std::map<const CompiledComponent*, std::size_t> user;
+  std::map<const CompiledComponent*, std::size_t> first_user;
   for (std::size_t i = 0; i < specs.size(); ++i) {
     sets.make_set(i);
-    if (specs[i].part_of) sets.union_set(*specs[i].part_of, i);
-    if (!specs[i].with_load) continue;
+    if (specs[i].parent) sets.union_set(*specs[i].parent, i);
+    if (!specs[i].has_load) continue;
     for (const ServiceSpec::Path& path : specs[i].paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* group : step.groups) {
-          for (const CompiledComponent* leaf : leaves_of({nullptr, group, {}, {}, {}})) {
+          for (const CompiledComponent* leaf : leaf_components({nullptr, group, {}, {}, {}})) {
             if (!leaf->capacity_per_s) continue;
-            const auto [at, fresh] = user.emplace(leaf, i);
-            if (!fresh) sets.union_set(at->second, i);
+            const auto [it, inserted] = first_user.emplace(leaf, i);
+            if (!inserted) sets.union_set(it->second, i);
           }
         }
       }

@@ -1,4 +1,4 @@
-// Which services share capacity, so that what one gets hangs on the others.
+// Finds the services that share capacity, and therefore must be evaluated together.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +8,8 @@
 
 namespace nines {
 
-/// Numbers the sets of services that share capacity, one set for each service that shares none.
-std::vector<std::size_t> coupled(const std::vector<ServiceSpec>& specs);
+/// Returns a set id for each spec. Services that share capacity, and their sub-services, share an
+/// id.
+std::vector<std::size_t> coupled_service_sets(const std::vector<ServiceSpec>& specs);
 
 }  // namespace nines

@@ -13,59 +13,60 @@
 namespace nines {
 namespace {
 
-/// Builds the Serving of some services from the compiled parts.
-class Builder {
+/// Builds one `ServingGraph`, and its evaluation, for a set of services that share capacity.
+class ServingBuilder {
  public:
-  Builder(const Graph& graph, const NetworkSupport& network, ModelBuilder& model, bool by_pairs)
+  ServingBuilder(const NetworkGraph& graph, const NetworkSupport& network, ModelBuilder& model,
+                 bool by_pairs)
       : graph_(graph), network_(network), model_(model) {
-    serving_.networked = graph.networked;
-    serving_.by_pairs = by_pairs;
+    serving_.has_network = graph.has_network;
+    serving_.uses_pair_signals = by_pairs;
   }
 
-  void add(const ServiceSpec& spec, std::size_t number) {
-    with_load_ = with_load_ || spec.with_load;
-    Serving::Service service;
-    service.with_load = spec.with_load;
-    service.serves_at_least = spec.serves_at_least;
-    service.any_may_fail = spec.any_may_fail;
-    service.tells_overload = spec.tells_overload;
-    service.needs = clauses_of(spec.needs);
+  void add(const ServiceSpec& spec, std::size_t spec_index) {
+    has_load_ = has_load_ || spec.has_load;
+    ServingGraph::Service service;
+    service.has_load = spec.has_load;
+    service.min_served_share = spec.min_served_share;
+    service.allows_partial_outage = spec.allows_partial_outage;
+    service.reports_overload = spec.reports_overload;
+    service.must_reach = add_clauses(spec.must_reach);
     for (const SignalId signal : spec.conditions) service.conditions.push_back(bit(signal));
-    if (spec.part_of && !spec.from_first) {  // its chain is there already, with its load
-      const std::vector<int>& chains = chain_of_path_.at(*spec.part_of);
+    if (spec.parent && !spec.starts_at_queue) {  // reuse the parent's routes and their load
+      const std::vector<int>& route_ids = route_of_path_.at(*spec.parent);
       for (std::size_t p = 0; p < spec.paths.size(); ++p) {
-        service.chains.push_back(chains[spec.paths_of_whole[p]]);
-        service.is_read.push_back(spec.paths[p].reads ? 1 : 0);
+        service.routes.push_back(route_ids[spec.parent_paths[p]]);
+        service.is_read.push_back(spec.paths[p].is_read ? 1 : 0);
       }
-      const double all_per_s = chain(service.chains.front()).offered_per_s;
-      if (all_per_s > 0) service.share = spec.paths.front().offered_per_s / all_per_s;
-      push(std::move(service), spec, number);
+      const double total_per_s = route_at(service.routes.front()).offered_per_s;
+      if (total_per_s > 0) service.request_share = spec.paths.front().offered_per_s / total_per_s;
+      add_service(std::move(service), spec, spec_index);
       return;
     }
-    std::vector<int>& chains = chain_of_path_[number];
+    std::vector<int>& route_ids = route_of_path_[spec_index];
     for (const ServiceSpec::Path& path : spec.paths) {
-      // Shards that mix their keys are one group, so that what is asked of them takes one path.
+      // Shards that spread their keys over all members are one group, so their paths are merged.
       const auto same = std::ranges::find_if(spec.paths, [&](const ServiceSpec::Path& other) {
-        return &other == &path || is_same_way(other, path);
+        return &other == &path || is_same_route(other, path);
       });
       if (&*same != &path) {
-        chains.push_back(chains[static_cast<std::size_t>(same - spec.paths.begin())]);
-        chain(chains.back()).offered_per_s += path.offered_per_s;
+        route_ids.push_back(route_ids[static_cast<std::size_t>(same - spec.paths.begin())]);
+        route_at(route_ids.back()).offered_per_s += path.offered_per_s;
         continue;
       }
-      chains.push_back(static_cast<int>(serving_.chains.size()));
-      serving_.chains.push_back(chain_of(spec, path, chains.back()));
-      if (path.hits_for) chain(chains[*path.hits_for]).hits = chains.back();
-      service.chains.push_back(chains.back());
-      service.is_read.push_back(path.reads ? 1 : 0);
+      route_ids.push_back(static_cast<int>(serving_.routes.size()));
+      serving_.routes.push_back(make_route(spec, path, route_ids.back()));
+      if (path.miss_path) route_at(route_ids[*path.miss_path]).hit_route = route_ids.back();
+      service.routes.push_back(route_ids.back());
+      service.is_read.push_back(path.is_read ? 1 : 0);
     }
-    push(std::move(service), spec, number);
+    add_service(std::move(service), spec, spec_index);
   }
 
-  /// The pairs of components of which it must be known whether they reach each other.
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs() const {
+  /// Returns the pairs of components whose reachability the evaluation needs.
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> queried_pairs() const {
     std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
-    for (const auto& [a, b] : serving_.pairs_needed()) {
+    for (const auto& [a, b] : serving_.required_pairs()) {
       pairs.emplace_back(components_[static_cast<std::size_t>(a)],
                          components_[static_cast<std::size_t>(b)]);
     }
@@ -75,35 +76,36 @@ class Builder {
     serving_.set_pair(vertices_.at(a), vertices_.at(b), signal);
   }
 
-  /// Adds the evaluation; one service for each that was added, in order.
-  std::vector<CompiledService> finish(CouldServe& could_serve) {
-    if (graph_.networked && !serving_.by_pairs) add_network();
-    // Also those of groups that are only needed.
-    const bool with_roles = std::ranges::any_of(serving_.groups, [](const Serving::Group& group) {
-      return std::ranges::any_of(
-                 group.members,
-                 [](const auto& member) { return member.role != Serving::kAlways; }) ||
-             !group.pauses.empty();
-    });
-    for (Serving::Service& service : serving_.services) service.with_roles = with_roles;
-    const std::vector<const CompiledGroup*> used = add_uses();
-    serving_.seal();
-    find_hours();
-    auto book = std::make_shared<ResponseBook>();
-    const auto shared = std::make_shared<const Serving>(std::move(serving_));
-    // Their evaluations come first, so that what waits for roles is evaluated after them.
-    for (auto& [group, questions] : questions_) ask(*group, questions, shared, could_serve);
+  /// Adds the evaluation to the model. Returns the services in the order in which they were added.
+  std::vector<CompiledService> finish(CouldServeSignals& could_serve) {
+    if (graph_.has_network && !serving_.uses_pair_signals) add_network();
+    // This includes groups that are only dependencies.
+    const bool any_roles =
+        std::ranges::any_of(serving_.groups, [](const ServingGraph::Group& group) {
+          return std::ranges::any_of(
+                     group.members,
+                     [](const auto& member) { return member.active != ServingGraph::kAlways; }) ||
+                 !group.pause_conditions.empty();
+        });
+    for (ServingGraph::Service& service : serving_.services) service.has_roles = any_roles;
+    const std::vector<const CompiledGroup*> usage_groups = add_usage_groups();
+    serving_.finalize();
+    find_peak_hours();
+    auto responses = std::make_shared<ResponseRegistry>();
+    const auto shared = std::make_shared<const ServingGraph>(std::move(serving_));
+    // Added first, so that the main evaluation, which depends on roles, is evaluated after them.
+    for (auto& [group, queries] : queries_) add_could_serve(*group, queries, shared, could_serve);
 
     EvaluationSpec evaluation;
-    evaluation.outputs = output_names(*shared);
-    evaluation.name = evaluation.outputs.front();
+    evaluation.output_names = output_names(*shared);
+    evaluation.name = evaluation.output_names.front();
     evaluation.inputs = shared->inputs();
-    evaluation.numbers = shared->number_count();
-    evaluation.value = [shared, book](const std::uint64_t* pattern, std::uint8_t* outputs,
-                                      double* numbers) {
-      shared->evaluate(pattern, outputs, numbers, *book);
+    evaluation.number_count = shared->number_count();
+    evaluation.function = [shared, responses](const std::uint64_t* pattern, std::uint8_t* outputs,
+                                              double* numbers) {
+      shared->evaluate(pattern, outputs, numbers, *responses);
     };
-    const std::vector<SignalId> outputs = model_.evaluation(std::move(evaluation));
+    const std::vector<SignalId> outputs = model_.add_evaluation(std::move(evaluation));
     const EvaluationId id = model_.last_evaluation();
 
     std::vector<CompiledService> services;
@@ -113,70 +115,71 @@ class Builder {
       const ServiceSpec& spec = *specs_[i];
       CompiledService service;
       service.name = spec.name;
-      service.part_of = spec.part_of;
-      service.available = service.could_be = outputs[output++];
-      if (shared->services[i].with_roles) service.could_be = outputs[output++];
-      if (spec.tells_overload) {
-        service.keeps_up = service.could_keep_up = outputs[output++];
-        if (shared->services[i].with_roles) service.could_keep_up = outputs[output++];
+      service.parent = spec.parent;
+      service.available = service.ideally_available = outputs[output++];
+      if (shared->services[i].has_roles) service.ideally_available = outputs[output++];
+      if (spec.reports_overload) {
+        service.not_overloaded = service.ideally_not_overloaded = outputs[output++];
+        if (shared->services[i].has_roles) service.ideally_not_overloaded = outputs[output++];
       }
-      service.with_load = spec.with_load;
-      service.counts_failed_requests = spec.with_load && !spec.any_may_fail && !spec.part_of;
+      service.has_load = spec.has_load;
+      service.counts_failed_requests = spec.has_load && !spec.allows_partial_outage && !spec.parent;
       service.may_be_stale = shared->services[i].may_be_stale;
-      service.with_responses = spec.with_load && spec.paths.size() == 1 && !spec.from_first;
-      if (spec.with_load) {
+      service.has_response_times = spec.has_load && spec.paths.size() == 1 && !spec.starts_at_queue;
+      if (spec.has_load) {
         service.evaluation = id;
         service.first_number = number;
         service.serving = shared;
-        service.vertices = passed_by(spec);
+        service.vertices = components_on_paths(spec);
         number += ServiceNumbers::kCount;
       }
-      service.book = book;
+      service.responses = responses;
       service.support = support_of(spec, *shared);
-      service.waits = waits_of(spec);
+      service.waits = collect_waits(spec);
       services.push_back(std::move(service));
     }
-    for (const CompiledGroup* const group : used) {
-      for (CompiledService& service : services) service.uses.emplace_back(group, number);
-      number += GroupUse::kCount;
+    for (const CompiledGroup* const group : usage_groups) {
+      for (CompiledService& service : services) service.group_usages.emplace_back(group, number);
+      number += GroupUsage::kCount;
     }
     return services;
   }
 
  private:
-  std::vector<std::string> output_names(const Serving& serving) const {
+  std::vector<std::string> output_names(const ServingGraph& serving) const {
     std::vector<std::string> names;
     for (std::size_t i = 0; i < specs_.size(); ++i) {
       const std::string name = "service/" + specs_[i]->name;
-      const bool could_be = serving.services[i].with_roles;
+      const bool has_ideal = serving.services[i].has_roles;
       names.push_back(name);
-      if (could_be) names.push_back(name + "/could-be");
-      if (!specs_[i]->tells_overload) continue;
+      if (has_ideal) names.push_back(name + "/could-be");
+      if (!specs_[i]->reports_overload) continue;
       names.push_back(name + "/keeps-up");
-      if (could_be) names.push_back(name + "/could-keep-up");
+      if (has_ideal) names.push_back(name + "/could-keep-up");
     }
     return names;
   }
 
-  /// The groups of which it matters how much of their members' capacity is used.
-  std::vector<const CompiledGroup*> add_uses() {
-    std::vector<const CompiledGroup*> used;
-    for (const auto& [group, row] : groups_) {
-      if (group->tells_use && passed_.contains(group)) used.push_back(group);
+  /// Registers and returns the groups on a path that have `needs_usage`, in name order.
+  std::vector<const CompiledGroup*> add_usage_groups() {
+    std::vector<const CompiledGroup*> usage_groups;
+    for (const auto& [group, id] : groups_) {
+      if (group->needs_usage && groups_on_paths_.contains(group)) usage_groups.push_back(group);
     }
-    std::ranges::sort(used, ByName());
-    for (const CompiledGroup* const group : used) serving_.uses.push_back(groups_.at(group));
-    return used;
+    std::ranges::sort(usage_groups, GroupNameLess());
+    for (const CompiledGroup* const group : usage_groups)
+      serving_.usage_groups.push_back(groups_.at(group));
+    return usage_groups;
   }
 
-  /// By vertex, if a path of a service passes it as a member of a group.
-  std::vector<const CompiledComponent*> passed_by(const ServiceSpec& spec) const {
+  /// Returns, by vertex, the component if it is a member of a group on the paths; otherwise null.
+  std::vector<const CompiledComponent*> components_on_paths(const ServiceSpec& spec) const {
     std::vector<const CompiledComponent*> passed(components_.size(), nullptr);
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* const group : step.groups) {
           for (const CompiledGroup::Member& member : group->members) {
-            for (const CompiledComponent* const leaf : leaves_of(member)) {
+            for (const CompiledComponent* const leaf : leaf_components(member)) {
               passed[static_cast<std::size_t>(vertices_.at(leaf))] = leaf;
             }
           }
@@ -186,55 +189,55 @@ class Builder {
     return passed;
   }
 
-  /// Which loads come together: those of the busiest hours of a week, in which no other hour has as
-  /// much of everything.
-  void find_hours() {
+  /// Collects the load factors of the week's peak hours. An hour is dropped if another hour has at
+  /// least as much load on every route.
+  void find_peak_hours() {
     std::set<std::vector<double>> hours;
     constexpr std::size_t kHours = 7 * 24;
     for (std::size_t h = 0; h < kHours; ++h) {
-      std::vector<double> loads(serving_.chains.size(), 1.0);
+      std::vector<double> loads(serving_.routes.size(), 1.0);
       for (std::size_t i = 0; i < specs_.size(); ++i) {
-        if (specs_[i]->hours.empty()) continue;
-        for (const int chain : serving_.services[i].chains) {
-          loads[static_cast<std::size_t>(chain)] = specs_[i]->hours[h];
+        if (specs_[i]->hourly_load.empty()) continue;
+        for (const int route : serving_.services[i].routes) {
+          loads[static_cast<std::size_t>(route)] = specs_[i]->hourly_load[h];
         }
       }
       hours.insert(std::move(loads));
     }
     if (hours.size() < 2) return;
     for (const std::vector<double>& loads : hours) {
-      const bool less = std::ranges::any_of(hours, [&](const auto& other) {
+      const bool is_dominated = std::ranges::any_of(hours, [&](const auto& other) {
         return &other != &loads && std::equal(loads.begin(), loads.end(), other.begin(),
                                               [](double a, double b) { return a <= b; });
       });
-      if (!less) serving_.hours.push_back(loads);
+      if (!is_dominated) serving_.peak_loads.push_back(loads);
     }
   }
 
-  /// All that forwards, and the links between that and those who take part; others lead nowhere.
+  /// Adds all forwarders, and the links among known vertices. Other links cannot affect a route.
   void add_network() {
     for (const CompiledComponent* component : graph_.vertices) {
-      if (component->forwards) vertex_of(component);
+      if (component->forwards) add_vertex(component);
     }
-    for (const Graph::Link& link : graph_.links) {
+    for (const NetworkGraph::Link& link : graph_.links) {
       const auto a = vertices_.find(graph_.vertices[link.a]);
       const auto b = vertices_.find(graph_.vertices[link.b]);
       if (a == vertices_.end() || b == vertices_.end()) continue;
-      serving_.edges.push_back({a->second, b->second, signal_of(*link.component), Serving::kAlways,
-                                link.component->latency_s});
+      serving_.edges.push_back({a->second, b->second, usable_signal(*link.component),
+                                ServingGraph::kAlways, link.component->latency_s});
     }
   }
 
-  Serving::Bit bit(SignalId signal) { return serving_.bit(signal); }
+  ServingGraph::Bit bit(SignalId signal) { return serving_.bit(signal); }
 
-  /// Quantiles need the law of each state. Members of many kinds make too many states to keep.
-  static bool keeps_laws(const ServiceSpec& spec) {
-    constexpr std::size_t kMostKinds = 8;
+  /// Quantiles need one stored distribution per state; too many kinds of member make that too many.
+  static bool keeps_distributions(const ServiceSpec& spec) {
+    constexpr std::size_t kMaxKinds = 8;
     std::set<std::vector<double>> kinds;
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* group : step.groups) {
-          for (const CompiledComponent* leaf : leaves_of({nullptr, group, {}, {}, {}})) {
+          for (const CompiledComponent* leaf : leaf_components({nullptr, group, {}, {}, {}})) {
             if (!leaf->capacity_per_s) continue;
             std::vector<double> kind{*leaf->capacity_per_s, static_cast<double>(leaf->concurrency)};
             for (const CompiledMode& mode : leaf->modes) kind.push_back(mode.capacity_factor);
@@ -243,7 +246,7 @@ class Builder {
         }
       }
     }
-    return kinds.size() <= kMostKinds;
+    return kinds.size() <= kMaxKinds;
   }
 
   static bool may_be_stale(const ServiceSpec& spec) {
@@ -251,7 +254,7 @@ class Builder {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* group : step.groups) {
           for (const CompiledGroup::Member& member : group->members) {
-            if (member.lacks != kNone<CellId>) return true;
+            if (member.missing_writes != kNone<CellId>) return true;
           }
         }
       }
@@ -259,267 +262,291 @@ class Builder {
     return false;
   }
 
-  void push(Serving::Service service, const ServiceSpec& spec, std::size_t number) {
-    service.keeps_laws = keeps_laws(spec);
+  void add_service(ServingGraph::Service service, const ServiceSpec& spec, std::size_t spec_index) {
+    service.keeps_distributions = keeps_distributions(spec);
     service.may_be_stale = may_be_stale(spec);
     serving_.services.push_back(std::move(service));
     specs_.push_back(&spec);
-    numbers_.push_back(number);
+    spec_indices_.push_back(spec_index);
   }
 
-  Serving::Chain& chain(int number) { return serving_.chains[static_cast<std::size_t>(number)]; }
+  ServingGraph::Route& route_at(int number) {
+    return serving_.routes[static_cast<std::size_t>(number)];
+  }
 
-  static bool is_same_way(const ServiceSpec::Path& a, const ServiceSpec::Path& b) {
-    return a.reads == b.reads && !a.hits_for && !b.hits_for &&
+  static bool is_same_route(const ServiceSpec::Path& a, const ServiceSpec::Path& b) {
+    return a.is_read == b.is_read && !a.miss_path && !b.miss_path &&
            std::equal(a.steps.begin(), a.steps.end(), b.steps.begin(), b.steps.end(),
                       [](const ServiceSpec::Step& one, const ServiceSpec::Step& other) {
                         return one.kind == other.kind && one.groups == other.groups;
                       });
   }
 
-  Serving::Chain chain_of(const ServiceSpec& spec, const ServiceSpec::Path& path, int number) {
-    Serving::Chain chain;
-    for (const auto& [level, load] : spec.loads) chain.loads.emplace_back(bit(level), load);
-    for (const auto& [lasts, factor] : spec.load_factors) {
-      chain.factors.emplace_back(bit(lasts), factor);
+  ServingGraph::Route make_route(const ServiceSpec& spec, const ServiceSpec::Path& path,
+                                 int number) {
+    ServingGraph::Route route;
+    for (const auto& [level, load] : spec.load_levels)
+      route.load_levels.emplace_back(bit(level), load);
+    for (const auto& [is_active, factor] : spec.load_factors) {
+      route.load_factors.emplace_back(bit(is_active), factor);
     }
-    chain.client = vertex_of(spec.client);
-    chain.calls = calls_of(spec.calls);
-    chain.from_first = spec.from_first;
-    chain.offered_per_s = path.offered_per_s;
+    route.client = add_vertex(spec.client);
+    route.calls = add_calls(spec.calls);
+    route.starts_at_queue = spec.starts_at_queue;
+    route.offered_per_s = path.offered_per_s;
     for (const ServiceSpec::Step& step : path.steps) {
-      Serving::Step row{step.kind, {}};
+      ServingGraph::Step route_step{step.kind, {}};
       for (const CompiledGroup* group : step.groups) {
-        row.groups.push_back(group_of(group));
-        note_roles(group, number);
+        route_step.groups.push_back(add_group(group));
+        add_role_queries(group, number);
       }
-      chain.steps.push_back(std::move(row));
+      route.steps.push_back(std::move(route_step));
     }
-    if (path.hits_for) chain.hit_ratio = path.steps.back().groups.front()->hit_ratio;
-    return chain;
+    if (path.miss_path) route.hit_ratio = path.steps.back().groups.front()->hit_ratio;
+    return route;
   }
 
-  int vertex_of(const CompiledComponent* component) {
-    const auto [at, fresh] = vertices_.emplace(component, static_cast<int>(vertices_.size()));
-    if (!fresh) return at->second;
-    const int number = at->second;
-    Serving::Vertex vertex;
-    vertex.signal = signal_of(*component);
+  int add_vertex(const CompiledComponent* component) {
+    const auto [it, inserted] = vertices_.emplace(component, static_cast<int>(vertices_.size()));
+    if (!inserted) return it->second;
+    const int number = it->second;
+    ServingGraph::Vertex vertex;
+    vertex.signal = usable_signal(*component);
     vertex.forwards = component->forwards;
-    vertex.attached = component->attached;
+    vertex.direct_attached = component->direct_attached;
     vertex.latency_s = component->latency_s;
     vertex.capacity_per_s = component->capacity_per_s;
     vertex.concurrency = component->concurrency;
     if (component->capacity_per_s) {
       for (const CompiledMode& mode : component->modes) {
         if (mode.capacity_factor < 1.0) {
-          vertex.factors.emplace_back(model_.working(mode.id), mode.capacity_factor);
+          vertex.degradation_signals.emplace_back(model_.working_signal(mode.id),
+                                                  mode.capacity_factor);
         }
       }
-      for (const auto& size : component->sizes) vertex.factors.emplace_back(size.old, size.factor);
+      for (const auto& size : component->resizes)
+        vertex.degradation_signals.emplace_back(size.has_old_size, size.capacity_factor);
     }
-    for (const CompiledComponent::Errors& errors : component->errors) {
-      if (errors.share > 0) vertex.errors.emplace_back(bit(errors.right), errors.share);
+    for (const CompiledComponent::ErrorSource& errors : component->error_sources) {
+      if (errors.error_share > 0)
+        vertex.error_shares.emplace_back(bit(errors.is_ok), errors.error_share);
     }
     serving_.vertices.push_back(std::move(vertex));
     components_.push_back(component);
-    serving_.vertices[static_cast<std::size_t>(number)].needs = clauses_of(component->needs);
-    serving_.vertices[static_cast<std::size_t>(number)].calls = calls_of(component->calls);
+    serving_.vertices[static_cast<std::size_t>(number)].must_reach =
+        add_clauses(component->must_reach);
+    serving_.vertices[static_cast<std::size_t>(number)].calls = add_calls(component->calls);
     return number;
   }
 
-  int group_of(const CompiledGroup* group) {
-    const auto known = groups_.find(group);
-    if (known != groups_.end()) return known->second;
-    Serving::Group row;
-    row.need = group->need;
-    row.answers = group->answers;
-    row.mixed = group->mixed;
-    row.places = group->roles.places;
-    row.by_connections = group->balance.by == CompiledGroup::Balance::By::connections;
-    row.skew = group->balance.skew;
-    row.retried = group->balance.retried;
-    row.fails_after_s = group->balance.fails_after_s;
+  int add_group(const CompiledGroup* group) {
+    const auto it = groups_.find(group);
+    if (it != groups_.end()) return it->second;
+    ServingGraph::Group compiled;
+    compiled.min_healthy = group->min_healthy;
+    compiled.required_acks = group->required_acks;
+    compiled.key_placement = group->key_placement;
+    compiled.active_count = group->roles.active_count;
+    compiled.least_connections =
+        group->balancing.algorithm == CompiledGroup::LoadBalancing::Algorithm::least_connections;
+    compiled.skew = group->balancing.skew;
+    compiled.retried_elsewhere = group->balancing.retried_elsewhere;
+    compiled.fails_after_s = group->balancing.fails_after_s;
     if (group->overload) {
-      row.queues = true;
-      row.busy = bit(group->overload->busy);
-      row.in_time = bit(group->overload->in_time);
-      if (group->overload->has_room != kNone<SignalId>) {
-        row.has_room = bit(group->overload->has_room);
+      compiled.has_queue = true;
+      compiled.has_backlog = bit(group->overload->has_backlog);
+      compiled.on_time = bit(group->overload->on_time);
+      if (group->overload->queue_has_space != kNone<SignalId>) {
+        compiled.queue_has_space = bit(group->overload->queue_has_space);
       }
-      row.load_if_late = group->overload->load_if_late;
-      row.more_per_s = group->overload->more_per_s;
-      row.most_if_late = group->overload->most_if_late;
+      compiled.retry_load_factor = group->overload->retry_load_factor;
+      compiled.extra_retries_per_s = group->overload->extra_retries_per_s;
+      compiled.max_load_factor = group->overload->max_load_factor;
     }
     for (const SignalId signal : group->conditions) {
-      const bool pause = std::ranges::count(group->pauses, signal) > 0;
-      (pause ? row.pauses : row.conditions).push_back(bit(signal));
+      const bool is_pause = std::ranges::count(group->pause_conditions, signal) > 0;
+      (is_pause ? compiled.pause_conditions : compiled.conditions).push_back(bit(signal));
     }
     for (const CompiledGroup::Member& member : group->members) {
-      Serving::Member m;
+      ServingGraph::Member m;
       if (member.component != nullptr) {
-        m.vertex = vertex_of(member.component);
+        m.vertex = add_vertex(member.component);
       } else {
-        m.group = group_of(member.group);
+        m.group = add_group(member.group);
       }
       for (const SignalId signal : member.conditions) m.conditions.push_back(bit(signal));
-      const auto place = static_cast<std::size_t>(&member - group->members.data());
-      const CompiledGroup::Balance& balance = group->balance;
-      if (!balance.weights.empty()) m.weight = balance.weights[place];
-      if (!balance.backup.empty()) m.backup = balance.backup[place] != 0;
-      const bool asked = balance.by == CompiledGroup::Balance::By::connections ||
-                         std::ranges::count(balance.retried, true) > 0;
-      if (asked && member.component != nullptr) see(*member.component, m);
-      const CellId role = member.asked != kNone<CellId> ? member.asked : member.active;
-      if (role != kNone<CellId>) m.role = bit(model_.flag(role));
-      if (group->copies && member.stale != kNone<CellId>) {
-        m.former = bit(model_.flag(member.stale));
+      const auto position = static_cast<std::size_t>(&member - group->members.data());
+      const CompiledGroup::LoadBalancing& balance = group->balancing;
+      if (!balance.weights.empty()) m.weight = balance.weights[position];
+      if (!balance.is_backup.empty()) m.is_backup = balance.is_backup[position] != 0;
+      const bool needs_signs =
+          balance.algorithm == CompiledGroup::LoadBalancing::Algorithm::least_connections ||
+          std::ranges::count(balance.retried_elsewhere, true) > 0;
+      if (needs_signs && member.component != nullptr) add_failure_signs(*member.component, m);
+      const CellId role =
+          member.receives_requests != kNone<CellId> ? member.receives_requests : member.active;
+      if (role != kNone<CellId>) m.active = bit(model_.nonzero_signal(role));
+      if (group->replication && member.superseded != kNone<CellId>) {
+        m.superseded = bit(model_.nonzero_signal(member.superseded));
       }
-      if (member.warm != kNone<CellId>) m.warm = bit(model_.flag(member.warm));
-      if (member.lacks != kNone<CellId>) m.lacks = bit(model_.flag(member.lacks));
-      m.answers = member.answers;
-      row.members.push_back(std::move(m));
+      if (member.cache_warm != kNone<CellId>)
+        m.cache_warm = bit(model_.nonzero_signal(member.cache_warm));
+      if (member.missing_writes != kNone<CellId>)
+        m.missing_writes = bit(model_.nonzero_signal(member.missing_writes));
+      m.ack_votes = member.ack_votes;
+      compiled.members.push_back(std::move(m));
     }
-    row.needs = clauses_of(group->needs);
-    row.calls = calls_of(group->calls);
-    serving_.groups.push_back(std::move(row));
+    compiled.must_reach = add_clauses(group->must_reach);
+    compiled.calls = add_calls(group->calls);
+    serving_.groups.push_back(std::move(compiled));
     const int number = static_cast<int>(serving_.groups.size()) - 1;
     groups_.emplace(group, number);
     return number;
   }
 
-  /// How a failure of the member shows to those who send it requests.
-  void see(const CompiledComponent& component, Serving::Member& member) {
-    if (component.powered != kNone<SignalId>) member.host.push_back(bit(component.powered));
+  /// Records the bits that show a caller how `component` has failed.
+  void add_failure_signs(const CompiledComponent& component, ServingGraph::Member& member) {
+    if (component.domains_up != kNone<SignalId>)
+      member.not_silent.push_back(bit(component.domains_up));
     for (const CompiledMode& mode : component.modes) {
-      if (mode.capacity_factor < 1.0 || !mode.strikes.empty()) continue;
-      using Shows = CompiledMode::Shows;
-      if (mode.shows == Shows::silent) member.host.push_back(bit(model_.working(mode.id)));
-      if (mode.shows == Shows::hangs) member.talks.push_back(bit(model_.working(mode.id)));
-      if (mode.shows == Shows::errors) member.sound.push_back(bit(model_.working(mode.id)));
+      if (mode.capacity_factor < 1.0 || !mode.common_cause_mode.empty()) continue;
+      using Sign = CompiledMode::FailureSign;
+      if (mode.sign == Sign::silent)
+        member.not_silent.push_back(bit(model_.working_signal(mode.id)));
+      if (mode.sign == Sign::hangs)
+        member.not_hanging.push_back(bit(model_.working_signal(mode.id)));
+      if (mode.sign == Sign::errors)
+        member.no_errors.push_back(bit(model_.working_signal(mode.id)));
     }
   }
 
-  std::vector<Serving::Clause> clauses_of(const std::vector<CompiledClause>& clauses) {
-    std::vector<Serving::Clause> rows;
-    for (const CompiledClause& clause : clauses) {
-      Serving::Clause row;
-      for (const CompiledNeed& need : clause) {
-        Serving::Need n;
-        if (need.component != nullptr) {
-          n.vertex = vertex_of(need.component);
+  std::vector<ServingGraph::AnyOf> add_clauses(const std::vector<CompiledAnyOf>& clauses) {
+    std::vector<ServingGraph::AnyOf> result;
+    for (const CompiledAnyOf& clause : clauses) {
+      ServingGraph::AnyOf any_of;
+      for (const CompiledDependency& dependency : clause) {
+        ServingGraph::Target n;
+        if (dependency.component != nullptr) {
+          n.vertex = add_vertex(dependency.component);
         } else {
-          n.group = group_of(need.group);
+          n.group = add_group(dependency.group);
         }
-        row.push_back(n);
+        any_of.push_back(n);
       }
-      rows.push_back(std::move(row));
+      result.push_back(std::move(any_of));
     }
-    return rows;
+    return result;
   }
 
-  /// Keeps only dependencies that can fail a part of their requests: most are simply up or down.
-  std::vector<Serving::Clause> calls_of(std::vector<CompiledClause> calls) {
-    std::erase_if(calls, [&](const auto& call) { return !with_load_ || !may_fail_partly(call); });
-    return clauses_of(calls);
+  /// Keeps only dependencies that can fail some of their requests: most are simply up or down.
+  std::vector<ServingGraph::AnyOf> add_calls(std::vector<CompiledAnyOf> calls) {
+    std::erase_if(calls, [&](const auto& call) { return !has_load_ || !may_fail_partly(call); });
+    return add_clauses(calls);
   }
 
-  void note_roles(const CompiledGroup* group, int chain) {
-    passed_.insert(group);
-    if (group->asks_who_serves || group->members.front().active != kNone<CellId>) {
-      questions_[group].push_back({chain, group_of(group)});
+  void add_role_queries(const CompiledGroup* group, int route) {
+    groups_on_paths_.insert(group);
+    if (group->needs_could_serve || group->members.front().active != kNone<CellId>) {
+      queries_[group].push_back({route, add_group(group)});
     }
     for (const CompiledGroup::Member& member : group->members) {
-      if (member.group != nullptr) note_roles(member.group, chain);
+      if (member.group != nullptr) add_role_queries(member.group, route);
     }
   }
 
-  /// In a network a member could serve if it could in any chain. Elsewhere it only has to be
-  /// usable, and nobody need be asked.
-  void ask(const CompiledGroup& group, const std::vector<Serving::Question>& questions,
-           const std::shared_ptr<const Serving>& serving, CouldServe& could_serve) {
-    if (!graph_.networked) return;
+  /// Adds an evaluation of whether each member could serve on each route. Without a network none is
+  /// needed, because a member then only has to be usable.
+  void add_could_serve(const CompiledGroup& group,
+                       const std::vector<ServingGraph::RoleQuery>& queries,
+                       const std::shared_ptr<const ServingGraph>& serving,
+                       CouldServeSignals& could_serve) {
+    if (!graph_.has_network) return;
     EvaluationSpec spec;
     spec.name = group.name + "/could-serve";
     spec.inputs = serving->inputs();
-    for (std::size_t q = 0; q < questions.size(); ++q) {
+    for (std::size_t q = 0; q < queries.size(); ++q) {
       for (const CompiledGroup::Member& member : group.members) {
-        spec.outputs.push_back(fmt::format("{}/{}/{}", spec.name, q, member.name()));
+        spec.output_names.push_back(fmt::format("{}/{}/{}", spec.name, q, member.name()));
       }
     }
-    spec.value = [serving, questions](const std::uint64_t* pattern, std::uint8_t* outputs,
-                                      double*) { serving->answer(pattern, questions, outputs); };
-    const std::vector<SignalId> outputs = model_.evaluation(std::move(spec));
-    auto& ways = could_serve[&group];
-    ways.insert(ways.end(), outputs.begin(), outputs.end());
+    spec.function = [serving, queries](const std::uint64_t* pattern, std::uint8_t* outputs,
+                                       double*) {
+      serving->evaluate_role_queries(pattern, queries, outputs);
+    };
+    const std::vector<SignalId> outputs = model_.add_evaluation(std::move(spec));
+    auto& per_route = could_serve[&group];
+    per_route.insert(per_route.end(), outputs.begin(), outputs.end());
   }
 
-  Support support_of(const ServiceSpec& spec, const Serving& serving) const {
-    Components support(spec.depends.begin(), spec.depends.end());
+  SupportSet support_of(const ServiceSpec& spec, const ServingGraph& serving) const {
+    ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* group : step.groups) add_support(group, support);
       }
     }
-    add_support(spec.needs, support);
-    if (graph_.networked && !serving.by_pairs) {
+    add_support(spec.must_reach, support);
+    if (graph_.has_network && !serving.uses_pair_signals) {
       for (std::size_t v = 0; v < components_.size(); ++v) {
-        if (serving.vertices[v].matters && serving.vertices[v].forwards) {
+        if (serving.vertices[v].is_relevant && serving.vertices[v].forwards) {
           add_support(components_[v], support);
         }
       }
       std::set<SignalId> kept;
-      for (const Serving::Edge& edge : serving.edges) kept.insert(edge.signal);
-      for (const Graph::Link& link : graph_.links) {
+      for (const ServingGraph::Edge& edge : serving.edges) kept.insert(edge.signal);
+      for (const NetworkGraph::Link& link : graph_.links) {
         if (kept.count(link.component->usable) != 0) add_support(link.component, support);
       }
     }
-    if (serving.by_pairs) return network_.with(components_, std::move(support));
-    return Support(parts_of(support));
+    if (serving.uses_pair_signals) return network_.service_support(components_, std::move(support));
+    return SupportSet(fallible_components(support));
   }
 
-  const Graph& graph_;
+  const NetworkGraph& graph_;
   const NetworkSupport& network_;
   ModelBuilder& model_;
-  Serving serving_;
+  ServingGraph serving_;
   std::vector<const ServiceSpec*> specs_;
-  std::vector<std::size_t> numbers_;                       ///< of the specs
-  std::map<std::size_t, std::vector<int>> chain_of_path_;  ///< by the number of a whole spec
+  std::vector<std::size_t> spec_indices_;
+  std::map<std::size_t, std::vector<int>> route_of_path_;  ///< by index of the top-level spec
   std::map<const CompiledComponent*, int> vertices_;
   std::vector<const CompiledComponent*> components_;  ///< by vertex
   std::map<const CompiledGroup*, int> groups_;
-  std::set<const CompiledGroup*> passed_;  ///< groups on a path, as opposed to dependencies
-  bool with_load_ = false;
-  std::map<const CompiledGroup*, std::vector<Serving::Question>, ByName> questions_;
+  std::set<const CompiledGroup*> groups_on_paths_;  ///< excludes groups that are only dependencies
+  bool has_load_ = false;
+  std::map<const CompiledGroup*, std::vector<ServingGraph::RoleQuery>, GroupNameLess> queries_;
 };
 
-/// The network that several services share: an evaluation of its own, which tells of the pairs of
-/// components that they ask about whether they reach each other. So what fails in the network is
-/// looked at once, and then by those services only for whom something has changed.
-void compile_network(const Graph& graph, const std::vector<std::unique_ptr<Builder>>& builders,
+/// Adds one evaluation that computes the reachability of every pair that the builders need. A
+/// network failure is then evaluated once, and after that only by the services whose pairs it
+/// changes.
+void compile_network(const NetworkGraph& graph,
+                     const std::vector<std::unique_ptr<ServingBuilder>>& builders,
                      ModelBuilder& model) {
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
   for (const auto& builder : builders) {
-    const auto own = builder->pairs();
-    pairs.insert(pairs.end(), own.begin(), own.end());
+    const auto builder_pairs = builder->queried_pairs();
+    pairs.insert(pairs.end(), builder_pairs.begin(), builder_pairs.end());
   }
-  const std::vector<SignalId> signals = compile_reach("network", graph, pairs, model);
+  const std::vector<SignalId> signals = compile_reachability("network", graph, pairs, model);
   std::size_t next = 0;
   for (const auto& builder : builders) {
-    for (const auto& [a, b] : builder->pairs()) builder->set_pair(a, b, signals[next++]);
+    for (const auto& [a, b] : builder->queried_pairs()) builder->set_pair(a, b, signals[next++]);
   }
 }
 
-bool has_latency(const Graph& graph) {
+bool has_latency(const NetworkGraph& graph) {
   const auto takes_time = [](const CompiledComponent* c) { return c->latency_s > 0; };
   return std::ranges::any_of(graph.vertices, takes_time) ||
-         std::ranges::any_of(graph.links,
-                             [&](const Graph::Link& link) { return takes_time(link.component); });
+         std::ranges::any_of(graph.links, [&](const NetworkGraph::Link& link) {
+           return takes_time(link.component);
+         });
 }
 
-/// A member could serve if it could in one of the ways to its group.
-void add_ways(const CouldServe& ways, ModelBuilder& model, CouldServe& could_serve) {
-  for (const auto& [group, signals] : ways) {
+/// A member could serve if it could on any route to its group.
+void merge_could_serve(const CouldServeSignals& per_route, ModelBuilder& model,
+                       CouldServeSignals& could_serve) {
+  for (const auto& [group, signals] : per_route) {
     const std::size_t size = group->members.size();
     for (std::size_t m = 0; m < size; ++m) {
       std::vector<SignalId> any;
@@ -533,69 +560,72 @@ void add_ways(const CouldServe& ways, ModelBuilder& model, CouldServe& could_ser
 }  // namespace
 
 std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& specs,
-                                              const Graph& graph, ModelBuilder& model,
-                                              CouldServe& could_serve) {
-  const std::vector<std::size_t> set_of = coupled(specs);
+                                              const NetworkGraph& graph, ModelBuilder& model,
+                                              CouldServeSignals& could_serve) {
+  const std::vector<std::size_t> set_of = coupled_service_sets(specs);
   std::vector<CompiledService> services(specs.size());
-  // Each service knows the network for itself as long as there is room for that, and latencies need
-  // its paths. Told of pairs instead, at each failure all pairs are looked at.
-  const bool latency = has_latency(graph);
-  const bool large = graph.networked && !latency && graph.vertices.size() > graph.simple.vertices;
-  const bool by_pairs = graph.networked && !latency &&
-                        (specs.size() * graph.vertices.size() > graph.simple.for_each_service ||
-                         (large && std::ranges::all_of(specs, asks_about_few)));
+  // Each service holds its own copy of the network while that is affordable, or if latencies need
+  // the paths. The alternative, shared pair signals, re-examines all pairs at each failure.
+  const bool any_latency = has_latency(graph);
+  const bool is_large =
+      graph.has_network && !any_latency && graph.vertices.size() > graph.thresholds.max_vertices;
+  const bool by_pairs =
+      graph.has_network && !any_latency &&
+      (specs.size() * graph.vertices.size() > graph.thresholds.max_services_times_vertices ||
+       (is_large && std::ranges::all_of(specs, needs_few_pairs)));
 
-  // Of a large network: the members that clients of plain services must reach.
-  std::vector<std::size_t> plain;
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> wanted;
+  // In a large network, simple services only need to know which members their client reaches.
+  std::vector<std::size_t> simple_specs;
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> client_pairs;
 
   const NetworkSupport network(graph);
-  std::vector<std::unique_ptr<Builder>> builders;
-  std::map<std::size_t, std::size_t> builder_of;  ///< by set
-  std::vector<std::vector<std::size_t>> members;  ///< specs, by builder
+  std::vector<std::unique_ptr<ServingBuilder>> builders;
+  std::map<std::size_t, std::size_t> builder_of;  ///< by coupled set
+  std::vector<std::vector<std::size_t>> specs_of_builder;
   for (std::size_t i = 0; i < specs.size(); ++i) {
-    if (!graph.networked && !specs[i].with_load && !has_roles(specs[i])) {
-      services[i] = of_gates(specs[i], model);
+    if (!graph.has_network && !specs[i].has_load && !has_roles(specs[i])) {
+      services[i] = compile_gate_service(specs[i], model);
       continue;
     }
-    if (const CompiledGroup* const group = large ? only_group(specs[i]) : nullptr) {
-      plain.push_back(i);
+    if (const CompiledGroup* const group = is_large ? single_group(specs[i]) : nullptr) {
+      simple_specs.push_back(i);
       for (const auto& member : group->members) {
-        wanted.emplace_back(specs[i].client, member.component);
+        client_pairs.emplace_back(specs[i].client, member.component);
       }
       continue;
     }
-    const auto [at, fresh] = builder_of.emplace(set_of[i], builders.size());
-    if (fresh) {
-      builders.push_back(std::make_unique<Builder>(graph, network, model, by_pairs));
-      members.emplace_back();
+    const auto [it, inserted] = builder_of.emplace(set_of[i], builders.size());
+    if (inserted) {
+      builders.push_back(std::make_unique<ServingBuilder>(graph, network, model, by_pairs));
+      specs_of_builder.emplace_back();
     }
-    builders[at->second]->add(specs[i], i);
-    members[at->second].push_back(i);
+    builders[it->second]->add(specs[i], i);
+    specs_of_builder[it->second].push_back(i);
   }
-  if (!plain.empty()) {
-    const std::vector<SignalId> reached = compile_reach("clients", graph, wanted, model);
+  if (!simple_specs.empty()) {
+    const std::vector<SignalId> reached =
+        compile_reachability("clients", graph, client_pairs, model);
     auto next = reached.begin();
-    for (const std::size_t i : plain) {
-      const CompiledGroup& group = *only_group(specs[i]);
+    for (const std::size_t i : simple_specs) {
+      const CompiledGroup& group = *single_group(specs[i]);
       const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
-      services[i] = of_reached(specs[i], group, {next, end}, network, model);
+      services[i] = compile_single_group_service(specs[i], group, {next, end}, network, model);
       next = end;
     }
   }
   if (by_pairs) compile_network(graph, builders, model);
-  CouldServe ways;
+  CouldServeSignals per_route;
   for (std::size_t b = 0; b < builders.size(); ++b) {
-    std::vector<CompiledService> compiled = builders[b]->finish(ways);
-    for (std::size_t k = 0; k < members[b].size(); ++k) {
-      services[members[b][k]] = std::move(compiled[k]);
+    std::vector<CompiledService> compiled = builders[b]->finish(per_route);
+    for (std::size_t k = 0; k < specs_of_builder[b].size(); ++k) {
+      services[specs_of_builder[b][k]] = std::move(compiled[k]);
     }
   }
   for (const CompiledService& service : services) {
     model.observe(service.available);
-    if (service.keeps_up != kNone<SignalId>) model.observe(service.keeps_up);
+    if (service.not_overloaded != kNone<SignalId>) model.observe(service.not_overloaded);
   }
-  add_ways(ways, model, could_serve);
+  merge_could_serve(per_route, model, could_serve);
   return services;
 }
 

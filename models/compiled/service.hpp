@@ -1,4 +1,5 @@
-// A service as compiled: what it means for it to stand, and how much it serves.
+// Compiles services into the model: the signal that a service is available, and the rates at which
+// it serves requests.
 #pragma once
 
 #include <map>
@@ -7,143 +8,144 @@
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
-#include "models/compiled/reach.hpp"
+#include "models/compiled/reachability.hpp"
 #include "models/compiled/serving.hpp"
 
 namespace nines {
 
 class ServiceHours;
 
-/// What observers need to know of the sessions of a service.
+/// The session measures of a service, for observers.
 struct CompiledSessions {
-  MeasureId lost{};
+  MeasureId lost_sessions{};
   double population = 0.0;
-  SignalId open{};           ///< sessions can begin
-  double begin_per_s = 0.0;  ///< while they can; 0: there is no length
+  SignalId can_start{};       ///< true while new sessions can start
+  double starts_per_s = 0.0;  ///< while `can_start`; 0: sessions have no length
 };
 
-/// A service to be compiled: one or two chains, each for a class of requests.
+/// The input for compiling one service: its request paths, dependencies and load.
 struct ServiceSpec {
   struct Step {
-    Serving::Step::Kind kind = Serving::Step::Kind::one;
+    ServingGraph::Step::Kind kind = ServingGraph::Step::Kind::one;
     std::vector<const CompiledGroup*> groups;
   };
   struct Path {
     std::vector<Step> steps;
     double offered_per_s = 0.0;
-    bool reads = false;  ///< only; several paths for them, or for others, are of shards
-    /// Of requests that end at a cache, its last step: which path those take that it does not have.
-    std::optional<std::size_t> hits_for = {};
+    bool is_read = false;  ///< only reads; several paths of the same class are shards
+    /// For cache hits, whose path ends at the cache: the index of the path that the misses take.
+    std::optional<std::size_t> miss_path = {};
   };
   std::string name;
-  /// Of a class with a path of its own: the number of its service among the specs.
-  std::optional<std::size_t> part_of = {};
-  std::vector<std::size_t> paths_of_whole = {};  ///< and which of its paths these are
-  /// What is taken from a queue, its first step: a path of its own, from wherever that is.
-  bool from_first = false;
+  /// For a sub-service (a request class with its own path): the index of its parent's spec.
+  std::optional<std::size_t> parent = {};
+  std::vector<std::size_t> parent_paths = {};  ///< for each of `paths`: its index in the parent
+  /// True for the consumer side of a queue: requests start at the first step, not at the client.
+  bool starts_at_queue = false;
   const CompiledComponent* client = nullptr;
   std::vector<Path> paths;
-  std::vector<CompiledClause> needs;              ///< what the client must reach
-  std::vector<CompiledClause> calls = {};         ///< see `CompiledComponent::calls`
-  std::vector<SignalId> conditions;               ///< what else must hold
-  std::vector<const CompiledComponent*> depends;  ///< whatever the conditions read
+  std::vector<CompiledAnyOf> must_reach;             ///< dependencies of the client
+  std::vector<CompiledAnyOf> calls = {};             ///< see `CompiledComponent::calls`
+  std::vector<SignalId> conditions;                  ///< further signals that must be true
+  std::vector<const CompiledComponent*> depends_on;  ///< components that `conditions` read
   std::vector<const CompiledGroup*> depends_on_groups = {};
-  bool with_load = false;
-  double serves_at_least = 0.0;
-  bool any_may_fail = false;    ///< of shards, so long as `serves_at_least` is served in all
-  bool tells_overload = false;  ///< so that overload can count as downtime
-  std::vector<std::pair<SignalId, double>> loads;  ///< of a profile: level and factor
-  /// Of surges and growth: what the load is multiplied by while the signal is true.
+  bool has_load = false;
+  double min_served_share = 0.0;
+  bool allows_partial_outage = false;  ///< shards may fail while the total meets `min_served_share`
+  bool reports_overload = false;       ///< adds `not_overloaded`, so overload can count as downtime
+  /// Signal and factor of each profile level.
+  std::vector<std::pair<SignalId, double>> load_levels;
+  /// Surges and growth: each factor multiplies the load while its signal is true.
   std::vector<std::pair<SignalId, double>> load_factors = {};
-  std::vector<double> hours;  ///< of a profile: the mean factor in each hour of the week
+  std::vector<double> hourly_load;  ///< mean factor of the profile in each hour of the week
 };
 
-/// All that matters to a service and may fail. What all services of a network depend on is kept
-/// once: it may be most of it.
-class Support {
+/// The support of a service: all components that can fail and affect it. The network, which may be
+/// most of the support, is stored once and shared by all services.
+class SupportSet {
  public:
-  using Parts = std::vector<const CompiledComponent*>;
-  Support() = default;
-  /// Both in name order, and no part in both.
-  explicit Support(Parts own, std::shared_ptr<const Parts> common = {})
-      : own_(std::move(own)), common_(std::move(common)) {}
+  using ComponentList = std::vector<const CompiledComponent*>;
+  SupportSet() = default;
+  /// Both lists must be sorted by name, and disjoint.
+  explicit SupportSet(ComponentList exclusive, std::shared_ptr<const ComponentList> shared = {})
+      : exclusive_(std::move(exclusive)), shared_(std::move(shared)) {}
 
-  std::size_t size() const { return own_.size() + (common_ ? common_->size() : 0); }
-  Parts in_name_order() const;
+  std::size_t size() const { return exclusive_.size() + (shared_ ? shared_->size() : 0); }
+  ComponentList in_name_order() const;
 
  private:
-  Parts own_;
-  std::shared_ptr<const Parts> common_;
+  ComponentList exclusive_;
+  std::shared_ptr<const ComponentList> shared_;
 };
 
-/// A service: chains of groups that serve the requests of a client.
+/// A compiled service: the signals and numbers that observers read, and the data for attribution.
 struct CompiledService {
   std::string name;
-  std::optional<std::size_t> part_of;
+  std::optional<std::size_t> parent;
   SignalId available{};
-  /// Whether it could be if every role followed: what blame by set is thinned with.
-  SignalId could_be{};
-  /// The same two of a service that is down while it is overloaded, where they are asked for.
-  SignalId keeps_up = kNone<SignalId>;
-  SignalId could_keep_up = kNone<SignalId>;
-  bool with_load = false;
-  /// Failed requests count against its availability objective: it has no `serves_at_least`.
+  /// True if the service would be available with instant failover. Cut sets are minimised on this.
+  SignalId ideally_available{};
+  /// Variants of the two signals above that are also false during overload. kNone: not requested.
+  SignalId not_overloaded = kNone<SignalId>;
+  SignalId ideally_not_overloaded = kNone<SignalId>;
+  bool has_load = false;
+  /// Failed requests count against the availability objective, as `serves_at_least` is not set.
   bool counts_failed_requests = false;
-  bool may_be_stale = false;    ///< copies answer that may lack writes
-  bool with_responses = false;  ///< it has one path, so that a request has one time
-  EvaluationId evaluation = kNone<EvaluationId>;  ///< with a load: whose numbers are its
+  bool may_be_stale = false;                      ///< replicas with missing writes may answer
+  bool has_response_times = false;                ///< true for a single path with a load
+  EvaluationId evaluation = kNone<EvaluationId>;  ///< computes its `ServiceNumbers`; kNone: no load
   std::uint32_t first_number = 0;
-  std::shared_ptr<const ResponseBook> book;
-  std::shared_ptr<const Serving> serving;  ///< with a load: what the evaluation asks
-  /// By vertex of that, if its requests may pass it; else null.
+  std::shared_ptr<const ResponseRegistry> responses;
+  std::shared_ptr<const ServingGraph> serving;  ///< null if the service has no load
+  /// By vertex of `serving`: the component, or null if this service's requests never pass it.
   std::vector<const CompiledComponent*> vertices = {};
-  /// Groups whose use the same evaluation tells, and the first of its numbers: see `GroupUse`.
-  std::vector<std::pair<const CompiledGroup*, std::uint32_t>> uses = {};
+  /// Groups whose `GroupUsage` the same evaluation computes, each with its first number's index.
+  std::vector<std::pair<const CompiledGroup*, std::uint32_t>> group_usages = {};
   std::optional<CompiledSessions> sessions;
-  /// The hours in which downtime has its price. Null: all hours.
+  /// The hours in which downtime has a cost. Null: all hours.
   std::shared_ptr<const ServiceHours> priced_hours = {};
-  Support support;
-  /// What it may wait for while nothing is down.
+  SupportSet support;
+  /// A delay, such as a failover or a restore, that can keep the service down with nothing failed.
   struct Wait {
-    SignalId signal{};       ///< false then
-    std::string what;        ///< "array: restore"
-    bool of_member = false;  ///< one component is away, "web-1: planned work"
+    SignalId signal{};               ///< false during the wait
+    std::string label;               ///< e.g. "array: restore"
+    bool is_member_absence = false;  ///< one component is out: "web-1: planned work"
   };
   std::vector<Wait> waits;
-  /// What crews that are called do for it, and how far it is: a `WorkState`.
-  struct Attended {
-    ModeId repair = kNone<ModeId>;  ///< none: other work
-    CellId state{};
+  /// A job that an on-call crew does for the service. The cell holds the phase of the job.
+  struct CrewJobState {
+    ModeId repaired_mode = kNone<ModeId>;  ///< kNone: the job is not a repair
+    CellId phase{};
   };
-  std::vector<Attended> attended;
-  /// Roles, views and pauses: blame by set takes them to follow at once.
-  std::vector<SignalId> roles;
-  /// All components of the system that may lack a host, or that scaling may remove.
-  std::shared_ptr<const std::vector<const CompiledComponent*>> movable = {};
-  std::vector<std::size_t> groups = {};  ///< that it uses; indices into `System::groups`
+  std::vector<CrewJobState> crew_jobs;
+  /// Signals of roles, rotation and pauses. The search for cut sets assumes that all are true.
+  std::vector<SignalId> role_signals;
+  /// All components in the system that can be left without a host, or be scaled in.
+  std::shared_ptr<const std::vector<const CompiledComponent*>> movable_components = {};
+  std::vector<std::size_t> groups = {};  ///< indices into `System::groups` of the groups it uses
 };
 
-/// What blame by set says where no component is down and nothing is waited for: too much load.
-inline constexpr const char* kLoadAlone = "load";
-inline constexpr const char* kMisplacedRoles = "roles that nobody moves";
-inline constexpr const char* kWaitForHost = "waiting for a host";
-inline constexpr const char* kWaitForMembers = "waiting for new members";
-inline constexpr const char* kManySets = "one of many sets, each seldom";
+/// Labels for outages that no failed component or wait explains; see cut_finder.hpp.
+inline constexpr const char* kLoadOnlyLabel = "load";
+inline constexpr const char* kMisplacedRoleLabel = "roles that nobody moves";
+inline constexpr const char* kNoHostLabel = "waiting for a host";
+inline constexpr const char* kNoMembersLabel = "waiting for new members";
+inline constexpr const char* kManySetsLabel = "one of many sets, each seldom";
 
-/// Whether each member of a group could serve if it had the role, by group.
-struct ByName {
+/// Orders groups by name, so that iteration does not depend on addresses.
+struct GroupNameLess {
   bool operator()(const CompiledGroup* a, const CompiledGroup* b) const {
     return a->name < b->name;
   }
 };
-using CouldServe = std::map<const CompiledGroup*, std::vector<SignalId>, ByName>;
+using CouldServeSignals = std::map<const CompiledGroup*, std::vector<SignalId>, GroupNameLess>;
 
-/// Without a network and a load a service is a tree of gates; else an evaluation says what is
-/// available and how much is served, for all services together that share capacity. `could_serve`
-/// is filled for the groups whose members have roles. In a large network one evaluation tells all
-/// services which pairs reach each other.
+/// Compiles all services. One with no network, load or roles becomes a tree of gates. The others
+/// use an evaluation, one for each set of services that share capacity. In a large network, a
+/// separate evaluation computes reachability for all of them. Fills `could_serve`, by group and
+/// member, for the groups whose members have roles.
 std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& specs,
-                                              const Graph& graph, ModelBuilder& model,
-                                              CouldServe& could_serve);
+                                              const NetworkGraph& graph, ModelBuilder& model,
+                                              CouldServeSignals& could_serve);
 
 }  // namespace nines

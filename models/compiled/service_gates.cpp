@@ -7,23 +7,24 @@
 namespace nines {
 namespace {
 
-/// Whether it matters which of its members is active.
-bool has_role_in(const CompiledGroup& group) {
+/// True if `group`, or a group nested in it, tracks which members are active or in rotation.
+bool group_has_roles(const CompiledGroup& group) {
   return std::ranges::any_of(group.members, [](const CompiledGroup::Member& member) {
     return member.active != kNone<CellId> ||
-           (member.group != nullptr && has_role_in(*member.group));
+           (member.group != nullptr && group_has_roles(*member.group));
   });
 }
 
-/// A service that is available while all signals are true.
-CompiledService of_all(const ServiceSpec& spec, const std::vector<SignalId>& needed,
-                       Support support, ModelBuilder& model) {
+/// Returns a service that is available while all `required` signals are true.
+CompiledService make_all_of_service(const ServiceSpec& spec, const std::vector<SignalId>& required,
+                                    SupportSet support, ModelBuilder& model) {
   CompiledService service;
   service.name = spec.name;
-  service.part_of = spec.part_of;
-  service.available = model.gate("service/" + spec.name, static_cast<int>(needed.size()), needed);
-  service.could_be = service.available;
-  service.waits = waits_of(spec);
+  service.parent = spec.parent;
+  service.available =
+      model.add_gate("service/" + spec.name, static_cast<int>(required.size()), required);
+  service.ideally_available = service.available;
+  service.waits = collect_waits(spec);
   service.support = std::move(support);
   return service;
 }
@@ -33,80 +34,85 @@ CompiledService of_all(const ServiceSpec& spec, const std::vector<SignalId>& nee
 bool has_roles(const ServiceSpec& spec) {
   return std::ranges::any_of(spec.paths, [](const ServiceSpec::Path& path) {
     return std::ranges::any_of(path.steps, [](const ServiceSpec::Step& step) {
-      return std::ranges::any_of(step.groups,
-                                 [](const CompiledGroup* group) { return has_role_in(*group); });
+      return std::ranges::any_of(
+          step.groups, [](const CompiledGroup* group) { return group_has_roles(*group); });
     });
   });
 }
 
-CompiledService of_gates(const ServiceSpec& spec, ModelBuilder& model) {
-  std::vector<SignalId> needed = spec.conditions;
-  Components support(spec.depends.begin(), spec.depends.end());
+CompiledService compile_gate_service(const ServiceSpec& spec, ModelBuilder& model) {
+  std::vector<SignalId> required = spec.conditions;
+  ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
   int number = 0;
   for (const ServiceSpec::Path& path : spec.paths) {
     for (const ServiceSpec::Step& step : path.steps) {
-      std::vector<SignalId> stands;
+      std::vector<SignalId> available;
       for (const CompiledGroup* group : step.groups) {
-        stands.push_back(group->stands);
+        available.push_back(group->is_available);
         add_support(group, support);
       }
-      if (step.kind != Serving::Step::Kind::any) {
-        needed.insert(needed.end(), stands.begin(), stands.end());
+      if (step.kind != ServingGraph::Step::Kind::any) {
+        required.insert(required.end(), available.begin(), available.end());
       } else {
-        needed.push_back(
-            model.gate(fmt::format("service/{}/any-{}", spec.name, ++number), 1, stands));
+        required.push_back(
+            model.add_gate(fmt::format("service/{}/any-{}", spec.name, ++number), 1, available));
       }
     }
   }
-  return of_all(spec, needed, Support(parts_of(support)), model);
+  return make_all_of_service(spec, required, SupportSet(fallible_components(support)), model);
 }
 
-const CompiledGroup* only_group(const ServiceSpec& spec) {
-  const bool one = spec.paths.size() == 1 && spec.paths[0].steps.size() == 1 &&
-                   spec.paths[0].steps[0].groups.size() == 1;
-  if (!one || spec.with_load || spec.from_first || !spec.needs.empty() || has_roles(spec)) {
+const CompiledGroup* single_group(const ServiceSpec& spec) {
+  const bool is_single = spec.paths.size() == 1 && spec.paths[0].steps.size() == 1 &&
+                         spec.paths[0].steps[0].groups.size() == 1;
+  if (!is_single || spec.has_load || spec.starts_at_queue || !spec.must_reach.empty() ||
+      has_roles(spec)) {
     return nullptr;
   }
   const CompiledGroup* const group = spec.paths[0].steps[0].groups[0];
-  const bool plain = group->needs.empty() && group->pauses.empty() && !group->for_reads &&
-                     group->answers == 1 && !group->asks_who_serves && group->mixed.copies == 0 &&
-                     std::ranges::all_of(group->members, [](const CompiledGroup::Member& member) {
-                       return member.component != nullptr && member.component->needs.empty() &&
-                              !member.component->forwards;
-                     });
-  return plain ? group : nullptr;
+  const bool is_simple =
+      group->must_reach.empty() && group->pause_conditions.empty() && !group->read_group &&
+      group->required_acks == 1 && !group->needs_could_serve &&
+      group->key_placement.replicas == 0 &&
+      std::ranges::all_of(group->members, [](const CompiledGroup::Member& member) {
+        return member.component != nullptr && member.component->must_reach.empty() &&
+               !member.component->forwards;
+      });
+  return is_simple ? group : nullptr;
 }
 
-bool asks_about_few(const ServiceSpec& spec) {
-  constexpr std::size_t kFew = 100;
+bool needs_few_pairs(const ServiceSpec& spec) {
+  constexpr std::size_t kMaxMembers = 100;
   std::size_t members = 0;
   for (const ServiceSpec::Path& path : spec.paths) {
     for (const ServiceSpec::Step& step : path.steps) {
       for (const CompiledGroup* group : step.groups) members += group->members.size();
     }
   }
-  return members <= kFew;
+  return members <= kMaxMembers;
 }
 
-CompiledService of_reached(const ServiceSpec& spec, const CompiledGroup& group,
-                           const std::vector<SignalId>& reached, const NetworkSupport& network,
-                           ModelBuilder& model) {
+CompiledService compile_single_group_service(const ServiceSpec& spec, const CompiledGroup& group,
+                                             const std::vector<SignalId>& reachable,
+                                             const NetworkSupport& network, ModelBuilder& model) {
   std::vector<SignalId> members;
   std::vector<const CompiledComponent*> ends{spec.client};
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     ends.push_back(member.component);
-    std::vector<SignalId> serves{member.usable, reached[m]};
-    serves.insert(serves.end(), member.conditions.begin(), member.conditions.end());
-    members.push_back(model.gate(fmt::format("service/{}/{}", spec.name, member.name()),
-                                 static_cast<int>(serves.size()), serves));
+    std::vector<SignalId> member_inputs{member.usable, reachable[m]};
+    member_inputs.insert(member_inputs.end(), member.conditions.begin(), member.conditions.end());
+    members.push_back(model.add_gate(fmt::format("service/{}/{}", spec.name, member.name()),
+                                     static_cast<int>(member_inputs.size()), member_inputs));
   }
-  std::vector<SignalId> all = spec.conditions;
-  all.insert(all.end(), group.conditions.begin(), group.conditions.end());
-  all.push_back(model.gate(fmt::format("service/{}/enough", spec.name), group.need, members));
-  Components support(spec.depends.begin(), spec.depends.end());
+  std::vector<SignalId> required = spec.conditions;
+  required.insert(required.end(), group.conditions.begin(), group.conditions.end());
+  required.push_back(
+      model.add_gate(fmt::format("service/{}/enough", spec.name), group.min_healthy, members));
+  ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
   add_support(&group, support);
-  return of_all(spec, all, network.with(ends, std::move(support)), model);
+  return make_all_of_service(spec, required, network.service_support(ends, std::move(support)),
+                             model);
 }
 
 }  // namespace nines

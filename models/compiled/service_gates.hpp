@@ -1,4 +1,4 @@
-// Services that are simple enough to be a tree of gates, which is faster than an evaluation.
+// Compiles simple services into a tree of gates, which is faster than an evaluation.
 #pragma once
 
 #include <vector>
@@ -8,22 +8,22 @@
 
 namespace nines {
 
-/// Whether it matters which member of one of its groups is active.
+/// True if any group on the service's paths tracks which members are active or in rotation.
 bool has_roles(const ServiceSpec& spec);
 
 /// Compiles a service that has no network, no load and no roles.
-CompiledService of_gates(const ServiceSpec& spec, ModelBuilder& model);
+CompiledService compile_gate_service(const ServiceSpec& spec, ModelBuilder& model);
 
-/// The one group that the client reaches, if nothing else matters: no load, no roles, no needs that
-/// go over the network. Otherwise null.
-const CompiledGroup* only_group(const ServiceSpec& spec);
+/// Returns the group if the service only requires its client to reach that one group, with no load,
+/// no roles and no network dependencies. Otherwise returns null.
+const CompiledGroup* single_group(const ServiceSpec& spec);
 
-/// Whether the service asks about few pairs of components.
-bool asks_about_few(const ServiceSpec& spec);
+/// True if the service's groups have so few members that per-pair reachability signals are cheap.
+bool needs_few_pairs(const ServiceSpec& spec);
 
-/// Compiles a service that has an `only_group`. `reached` has a signal for each member.
-CompiledService of_reached(const ServiceSpec& spec, const CompiledGroup& group,
-                           const std::vector<SignalId>& reached, const NetworkSupport& network,
-                           ModelBuilder& model);
+/// Compiles a service that has a `single_group`. `reachable` has one signal per member.
+CompiledService compile_single_group_service(const ServiceSpec& spec, const CompiledGroup& group,
+                                             const std::vector<SignalId>& reachable,
+                                             const NetworkSupport& network, ModelBuilder& model);
 
 }  // namespace nines

@@ -9,51 +9,51 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
-#include "models/compiled/serving_rows.hpp"
+#include "models/compiled/serving_internal.hpp"
 
 namespace nines {
 
-double ResponseBook::number_of(const ResponseLaw& law) const {
+double ResponseRegistry::intern(const ResponseDistribution& distribution) const {
   std::uint64_t hash = 1;
-  const std::vector<double> content = law.content();
-  for (const double value : content) hash = mix(hash, std::bit_cast<std::uint64_t>(value));
-  hash = (hash >> 12U) | 1U;  // a whole number that a double holds, and not 0
+  const std::vector<double> content = distribution.to_vector();
+  for (const double value : content) hash = hash_mix(hash, std::bit_cast<std::uint64_t>(value));
+  hash = (hash >> 12U) | 1U;  // a non-zero integer that a double represents exactly
   const std::lock_guard lock(mutex_);
-  const auto [at, fresh] = laws_.emplace(hash, law);
-  CHECK(fresh || at->second.content() == content, "two response laws have one hash");
+  const auto [it, inserted] = distributions_.emplace(hash, distribution);
+  CHECK(inserted || it->second.to_vector() == content, "two response laws have one hash");
   return static_cast<double>(hash);
 }
 
-const ResponseLaw& ResponseBook::law(double number) const {
+const ResponseDistribution& ResponseRegistry::distribution(double id) const {
   const std::lock_guard lock(mutex_);
-  return laws_.at(static_cast<std::uint64_t>(number));
+  return distributions_.at(static_cast<std::uint64_t>(id));
 }
 
-// ---- Made once -------------------------------------------------------------------------------
+// ---- Construction ----
 
-Serving::Bit Serving::bit(SignalId signal) {
-  const auto [at, fresh] =
+ServingGraph::Bit ServingGraph::bit(SignalId signal) {
+  const auto [it, inserted] =
       bit_of_.emplace(static_cast<std::uint32_t>(signal), static_cast<Bit>(inputs_.size()));
-  if (fresh) inputs_.push_back(signal);
-  return at->second;
+  if (inserted) inputs_.push_back(signal);
+  return it->second;
 }
 
-std::uint64_t Serving::pair_key(int a, int b) {
+std::uint64_t ServingGraph::pair_key(int a, int b) {
   return static_cast<std::uint64_t>(std::min(a, b)) << 32U |
          static_cast<std::uint32_t>(std::max(a, b));
 }
 
-void Serving::add_leaves_of(int group, std::vector<int>& leaves) const {
-  for (const Member& member : groups[index_of(group)].members) {
+void ServingGraph::collect_leaves(int group, std::vector<int>& leaves) const {
+  for (const Member& member : groups[to_index(group)].members) {
     if (member.vertex >= 0) {
       leaves.push_back(member.vertex);
     } else {
-      add_leaves_of(member.group, leaves);
+      collect_leaves(member.group, leaves);
     }
   }
 }
 
-std::vector<std::pair<int, int>> Serving::pairs_needed() const {
+std::vector<std::pair<int, int>> ServingGraph::required_pairs() const {
   std::set<std::pair<int, int>> pairs;
   const auto add = [&](const std::vector<int>& from, const std::vector<int>& to) {
     for (const int a : from) {
@@ -62,149 +62,153 @@ std::vector<std::pair<int, int>> Serving::pairs_needed() const {
       }
     }
   };
-  const auto targets = [&](const std::vector<Clause>& clauses) {
-    std::vector<int> all;
-    for (const Clause& clause : clauses) {
-      for (const Need& need : clause) {
-        if (need.vertex >= 0) {
-          all.push_back(need.vertex);
+  const auto targets = [&](const std::vector<AnyOf>& clauses) {
+    std::vector<int> result;
+    for (const AnyOf& clause : clauses) {
+      for (const Target& target : clause) {
+        if (target.vertex >= 0) {
+          result.push_back(target.vertex);
         } else {
-          add_leaves_of(need.group, all);
+          collect_leaves(target.group, result);
         }
       }
     }
-    return all;
+    return result;
   };
-  for (const Chain& chain : chains) {
-    std::vector<int> before;
-    if (!chain.from_first) before.push_back(chain.client);
-    for (const Step& step : chain.steps) {
-      std::vector<int> here;
-      for (const int g : step.groups) add_leaves_of(g, here);
-      add(before, here);
-      before = std::move(here);
+  for (const Route& route : routes) {
+    std::vector<int> previous;
+    if (!route.starts_at_queue) previous.push_back(route.client);
+    for (const Step& step : route.steps) {
+      std::vector<int> current;
+      for (const int g : step.groups) collect_leaves(g, current);
+      add(previous, current);
+      previous = std::move(current);
     }
   }
   for (std::size_t v = 0; v < vertices.size(); ++v) {
-    add({static_cast<int>(v)}, targets(vertices[v].needs));
+    add({static_cast<int>(v)}, targets(vertices[v].must_reach));
   }
   for (std::size_t g = 0; g < groups.size(); ++g) {
     std::vector<int> leaves;
-    add_leaves_of(static_cast<int>(g), leaves);
-    add(leaves, targets(groups[g].needs));
-    if (groups[g].mixed.copies > 0) add(leaves, leaves);
+    collect_leaves(static_cast<int>(g), leaves);
+    add(leaves, targets(groups[g].must_reach));
+    if (groups[g].key_placement.replicas > 0) add(leaves, leaves);
   }
   for (const Service& service : services) {
-    add({chains[index_of(service.chains.front())].client}, targets(service.needs));
+    add({routes[to_index(service.routes.front())].client}, targets(service.must_reach));
   }
   return {pairs.begin(), pairs.end()};
 }
 
-void Serving::set_pair(int a, int b, SignalId signal) { pair_signals_[pair_key(a, b)] = signal; }
+void ServingGraph::set_pair(int a, int b, SignalId signal) {
+  pair_signals_[pair_key(a, b)] = signal;
+}
 
-void Serving::prune() {
+void ServingGraph::prune() {
   std::vector<std::uint8_t> terminal(vertices.size(), 0);
-  for (std::size_t v = 0; v < vertices.size(); ++v) terminal[v] = vertices[v].terminal;
-  for (const Chain& chain : chains) terminal[index_of(chain.client)] = 1;
-  const auto note = [&](const std::vector<Clause>& clauses) {
-    for (const Clause& clause : clauses) {
-      for (const Need& need : clause) {
-        if (need.vertex >= 0) terminal[index_of(need.vertex)] = 1;
+  for (std::size_t v = 0; v < vertices.size(); ++v) terminal[v] = vertices[v].is_terminal;
+  for (const Route& route : routes) terminal[to_index(route.client)] = 1;
+  const auto mark_terminals = [&](const std::vector<AnyOf>& clauses) {
+    for (const AnyOf& clause : clauses) {
+      for (const Target& target : clause) {
+        if (target.vertex >= 0) terminal[to_index(target.vertex)] = 1;
       }
     }
   };
   for (const Group& group : groups) {
     for (const Member& member : group.members) {
-      if (member.vertex >= 0) terminal[index_of(member.vertex)] = 1;
+      if (member.vertex >= 0) terminal[to_index(member.vertex)] = 1;
     }
-    note(group.needs);
+    mark_terminals(group.must_reach);
   }
-  for (const Service& service : services) note(service.needs);
-  for (std::size_t v = 0; v < vertices.size(); ++v) note(vertices[v].needs);
+  for (const Service& service : services) mark_terminals(service.must_reach);
+  for (std::size_t v = 0; v < vertices.size(); ++v) mark_terminals(vertices[v].must_reach);
 
-  // An end that is no terminal leads nowhere: off it goes, and what then is an end, too.
-  std::vector<std::vector<std::size_t>> at(vertices.size());
+  // Repeatedly remove the dead ends that are not terminals, with their edges.
+  std::vector<std::vector<std::size_t>> edges_at(vertices.size());
   for (std::size_t e = 0; e < edges.size(); ++e) {
-    at[static_cast<std::size_t>(edges[e].a)].push_back(e);
-    at[static_cast<std::size_t>(edges[e].b)].push_back(e);
+    edges_at[static_cast<std::size_t>(edges[e].a)].push_back(e);
+    edges_at[static_cast<std::size_t>(edges[e].b)].push_back(e);
   }
   std::vector<std::uint8_t> dropped(edges.size(), 0);
-  // How many others each still leads to; who goes takes one from each of those.
-  const auto others_of = [&](std::size_t v) {
-    std::set<std::size_t> others;
-    for (const std::size_t e : at[v]) {
+  // Returns the vertices that `v` is still linked to.
+  const auto neighbours_of = [&](std::size_t v) {
+    std::set<std::size_t> neighbours;
+    for (const std::size_t e : edges_at[v]) {
       if (dropped[e] != 0) continue;
-      others.insert(index_of(edges[e].a) == v ? index_of(edges[e].b) : index_of(edges[e].a));
+      neighbours.insert(to_index(edges[e].a) == v ? to_index(edges[e].b) : to_index(edges[e].a));
     }
-    return others;
+    return neighbours;
   };
-  std::vector<std::size_t> leads_to(vertices.size());
-  std::vector<std::size_t> ends;
-  const auto look_at = [&](std::size_t v) {
-    if (terminal[v] == 0 && (leads_to[v] <= 1 || !vertices[v].forwards)) ends.push_back(v);
+  std::vector<std::size_t> degree(vertices.size());
+  std::vector<std::size_t> dead_ends;
+  const auto check_dead_end = [&](std::size_t v) {
+    if (terminal[v] == 0 && (degree[v] <= 1 || !vertices[v].forwards)) dead_ends.push_back(v);
   };
   for (std::size_t v = 0; v < vertices.size(); ++v) {
-    leads_to[v] = others_of(v).size();
-    look_at(v);
+    degree[v] = neighbours_of(v).size();
+    check_dead_end(v);
   }
-  while (!ends.empty()) {
-    const std::size_t v = ends.back();
-    ends.pop_back();
-    for (const std::size_t other : others_of(v)) {
-      --leads_to[other];
-      look_at(other);
+  while (!dead_ends.empty()) {
+    const std::size_t v = dead_ends.back();
+    dead_ends.pop_back();
+    for (const std::size_t other : neighbours_of(v)) {
+      --degree[other];
+      check_dead_end(other);
     }
-    for (const std::size_t e : at[v]) dropped[e] = 1;
+    for (const std::size_t e : edges_at[v]) dropped[e] = 1;
   }
   std::vector<Edge> kept;
   for (std::size_t e = 0; e < edges.size(); ++e) {
     if (dropped[e] == 0) kept.push_back(edges[e]);
   }
   edges = std::move(kept);
-  for (std::size_t v = 0; v < vertices.size(); ++v) vertices[v].matters = terminal[v] != 0;
+  for (std::size_t v = 0; v < vertices.size(); ++v) vertices[v].is_relevant = terminal[v] != 0;
   for (const Edge& edge : edges) {
-    vertices[index_of(edge.a)].matters = true;
-    vertices[index_of(edge.b)].matters = true;
+    vertices[to_index(edge.a)].is_relevant = true;
+    vertices[to_index(edge.b)].is_relevant = true;
   }
 }
 
-int Serving::count_leaves(int group) const {
+int ServingGraph::count_leaves(int group) const {
   int leaves = 0;
-  for (const Member& member : groups[index_of(group)].members) {
+  for (const Member& member : groups[to_index(group)].members) {
     leaves += member.vertex >= 0 ? 1 : count_leaves(member.group);
   }
   return leaves;
 }
 
-void Serving::visit_group(int group, std::vector<std::uint8_t>& seen) {
-  visit_needs(groups[index_of(group)].needs, seen);
-  for (const Member& member : groups[index_of(group)].members) {
-    member.vertex >= 0 ? visit(member.vertex, seen) : visit_group(member.group, seen);
+void ServingGraph::visit_group(int group, std::vector<std::uint8_t>& visited) {
+  visit_targets(groups[to_index(group)].must_reach, visited);
+  for (const Member& member : groups[to_index(group)].members) {
+    member.vertex >= 0 ? visit_vertex(member.vertex, visited) : visit_group(member.group, visited);
   }
 }
 
-void Serving::visit(int vertex, std::vector<std::uint8_t>& seen) {
-  const auto v = index_of(vertex);
-  if (seen[v] != 0) return;
-  seen[v] = 1;
-  visit_needs(vertices[v].needs, seen);
-  in_order_.push_back(vertex);
+void ServingGraph::visit_vertex(int vertex, std::vector<std::uint8_t>& visited) {
+  const auto v = to_index(vertex);
+  if (visited[v] != 0) return;
+  visited[v] = 1;
+  visit_targets(vertices[v].must_reach, visited);
+  dependency_order_.push_back(vertex);
 }
 
-void Serving::visit_needs(const std::vector<Clause>& clauses, std::vector<std::uint8_t>& seen) {
-  for (const Clause& clause : clauses) {
-    for (const Need& need : clause) {
-      need.vertex >= 0 ? visit(need.vertex, seen) : visit_group(need.group, seen);
+void ServingGraph::visit_targets(const std::vector<AnyOf>& clauses,
+                                 std::vector<std::uint8_t>& visited) {
+  for (const AnyOf& clause : clauses) {
+    for (const Target& target : clause) {
+      target.vertex >= 0 ? visit_vertex(target.vertex, visited)
+                         : visit_group(target.group, visited);
     }
   }
 }
 
-void Serving::seal() {
-  const auto has_calls = [](const auto& row) { return !row.calls.empty(); };
-  with_calls_ = std::ranges::any_of(vertices, has_calls) ||
-                std::ranges::any_of(groups, has_calls) || std::ranges::any_of(chains, has_calls);
-  if (networked && !by_pairs) prune();
-  if (by_pairs) {
+void ServingGraph::finalize() {
+  const auto makes_calls = [](const auto& row) { return !row.calls.empty(); };
+  has_calls_ = std::ranges::any_of(vertices, makes_calls) ||
+               std::ranges::any_of(groups, makes_calls) || std::ranges::any_of(routes, makes_calls);
+  if (has_network && !uses_pair_signals) prune();
+  if (uses_pair_signals) {
     const std::size_t n = vertices.size();
     pair_bits_.assign(n * n, kAlways);
     for (const auto& [key, signal] : pair_signals_) {
@@ -214,10 +218,10 @@ void Serving::seal() {
     }
   }
   for (Vertex& vertex : vertices) {
-    // Whoever only tells of pairs does not care whether their ends are up.
-    if (!vertex.matters || (chains.empty() && !vertex.forwards)) continue;
+    // A graph without routes only answers pair queries, which ignore the state of the end points.
+    if (!vertex.is_relevant || (routes.empty() && !vertex.forwards)) continue;
     if (vertex.signal != kNone<SignalId>) vertex.usable = bit(vertex.signal);
-    for (const auto& [signal, factor] : vertex.factors) {
+    for (const auto& [signal, factor] : vertex.degradation_signals) {
       vertex.degradations.emplace_back(bit(signal), factor);
     }
   }
@@ -225,40 +229,38 @@ void Serving::seal() {
     if (edge.signal != kNone<SignalId>) edge.usable = bit(edge.signal);
   }
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    groups[g].leaves = count_leaves(static_cast<int>(g));
+    groups[g].leaf_count = count_leaves(static_cast<int>(g));
   }
   neighbours_.assign(vertices.size(), {});
   for (std::size_t e = 0; e < edges.size(); ++e) {
     const Edge& edge = edges[e];
-    neighbours_[index_of(edge.a)].emplace_back(static_cast<int>(e), edge.b);
-    neighbours_[index_of(edge.b)].emplace_back(static_cast<int>(e), edge.a);
-    with_latency_ = with_latency_ || edge.latency_s > 0;
+    neighbours_[to_index(edge.a)].emplace_back(static_cast<int>(e), edge.b);
+    neighbours_[to_index(edge.b)].emplace_back(static_cast<int>(e), edge.a);
+    has_latency_ = has_latency_ || edge.latency_s > 0;
   }
-  for (const Vertex& vertex : vertices) with_latency_ = with_latency_ || vertex.latency_s > 0;
-  if (!with_latency_) {
-    latencies_.reset();
+  for (const Vertex& vertex : vertices) has_latency_ = has_latency_ || vertex.latency_s > 0;
+  if (!has_latency_) {
+    latency_graph_.reset();
   } else {
     const auto graph = std::make_shared<LatencyGraph>(vertices.size());
     for (std::size_t e = 0; e < edges.size(); ++e) {
-      boost::add_edge(index_of(edges[e].a), index_of(edges[e].b), e, *graph);
-      boost::add_edge(index_of(edges[e].b), index_of(edges[e].a), e, *graph);
+      boost::add_edge(to_index(edges[e].a), to_index(edges[e].b), e, *graph);
+      boost::add_edge(to_index(edges[e].b), to_index(edges[e].a), e, *graph);
     }
-    latencies_ = graph;
+    latency_graph_ = graph;
   }
-  std::vector<std::uint8_t> seen(vertices.size(), 0);
-  in_order_.clear();
-  for (std::size_t v = 0; v < vertices.size(); ++v) visit(static_cast<int>(v), seen);
-  find_times_beside();
+  std::vector<std::uint8_t> visited(vertices.size(), 0);
+  dependency_order_.clear();
+  for (std::size_t v = 0; v < vertices.size(); ++v) visit_vertex(static_cast<int>(v), visited);
+  compute_overheads();
 }
 
-std::uint32_t Serving::number_count() const {
+std::uint32_t ServingGraph::number_count() const {
   std::uint32_t count = 0;
   for (const Service& service : services) {
-    count += service.with_load ? ServiceNumbers::kCount : 0;
+    count += service.has_load ? ServiceNumbers::kCount : 0;
   }
-  return count + GroupUse::kCount * static_cast<std::uint32_t>(uses.size());
+  return count + GroupUsage::kCount * static_cast<std::uint32_t>(usage_groups.size());
 }
-
-// ---- For each pattern ------------------------------------------------------------------------
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Failed requests of dependencies: what `needs` adds to the failures on the path of a request.
+// Third pass: accounts for requests that fail in a dependency (`needs`) rather than on the route.
 #pragma once
 
 #include <map>
@@ -8,131 +8,137 @@
 
 namespace nines {
 
-/// Computes the share of the requests of one chain that its dependencies answer correctly. Each
-/// dependency counts once, however many parts call it, as it would on a path with `all`.
-/// Dependencies get no load: their capacity matters only on a path.
-class Serving::Calls {
+/// Computes the share of one route's requests that its dependencies answer correctly. Each
+/// dependency counts once, however many callers it has, as it would in an `all` step. Dependencies
+/// receive no load: capacity matters only on a route.
+class ServingGraph::CallPass {
  public:
-  Calls(const Flows& flows, const Flows::RoleCounts& roles, const std::vector<double>& served_share)
+  CallPass(const FlowPass& flows, const FlowPass::RoleMask& roles,
+           const std::vector<double>& served_share)
       : flows_(flows), roles_(roles), served_share_(served_share) {}
 
-  double success_of(const Chain& chain, const Flows::Alive& alive) {
-    Shares of_service;
-    add(chain.calls, 1.0, of_service);
-    follow(of_service);
+  double success_share(const Route& route, const FlowPass::LiveLeaves& live) {
+    CallShares service_calls;
+    add_calls(route.calls, 1.0, service_calls);
+    propagate(service_calls);
     std::size_t first = 0;
-    for (const Step& step : chain.steps) {
-      Shares of_step;
-      std::vector<std::pair<int, ByVertex>> standing;
+    for (const Step& step : route.steps) {
+      CallShares step_calls;
+      std::vector<std::pair<int, VertexShares>> available;
       for (const int g : step.groups) {
-        ByVertex shares = deal(g, first, alive);
-        if (!shares.empty()) standing.emplace_back(g, std::move(shares));
+        VertexShares shares = distribute(g, first, live);
+        if (!shares.empty()) available.emplace_back(g, std::move(shares));
       }
       const bool is_any = step.kind == Step::Kind::any;
-      for (const auto& [g, shares] : standing) {
-        add_calls_of(g, shares, is_any ? 1.0 / static_cast<double>(standing.size()) : 1.0, of_step);
-        if (!is_any) follow(std::exchange(of_step, {}));
+      for (const auto& [g, shares] : available) {
+        add_group_calls(g, shares, is_any ? 1.0 / static_cast<double>(available.size()) : 1.0,
+                        step_calls);
+        if (!is_any) propagate(std::exchange(step_calls, {}));
       }
-      follow(of_step);
+      propagate(step_calls);
     }
     double success = 1.0;
-    for (const auto& [target, called] : called_) {
-      // A dependency that is also on the path has failed its requests there.
-      if (std::ranges::count(alive.vertex, called.vertex) == 0)
-        success *= 1.0 - std::min(1.0, called.share) * called.failing;
+    for (const auto& [callee, stats] : stats_) {
+      // A dependency that is also on the route has already had its errors counted there.
+      if (std::ranges::count(live.vertex, stats.vertex) == 0)
+        success *= 1.0 - std::min(1.0, stats.share) * stats.error_share;
     }
-    return success > 1.0 - kRounding ? 1.0 : success;
+    return success > 1.0 - kRoundingTolerance ? 1.0 : success;
   }
 
  private:
-  using Target = std::pair<int, int>;       ///< vertex and group, as in `Need`
-  using Shares = std::map<Target, double>;  ///< share of the requests that calls each target
-  using ByVertex = std::map<int, double>;
-  struct Called {
-    double share = 0.0;    ///< of the chain's requests
-    double failing = 0.0;  ///< share of the calls that fail
-    int vertex = -1;       ///< one of its serving members
+  using Callee = std::pair<int, int>;           ///< (vertex, group), as in `Target`
+  using CallShares = std::map<Callee, double>;  ///< share of the requests that calls each callee
+  using VertexShares = std::map<int, double>;
+  struct CallStats {
+    double share = 0.0;        ///< of the route's requests
+    double error_share = 0.0;  ///< share of the calls that fail
+    int vertex = -1;           ///< any one of the callee's serving members
   };
 
-  /// Returns the share of a group's requests that each serving member gets. Moves `first` on.
-  ByVertex deal(int g, std::size_t& first, const Flows::Alive& alive) const {
-    ByVertex shares;
-    flows_.deal(g, first, alive, roles_, 1.0, [&](int v, double share) { shares[v] += share; });
+  /// Returns each serving member's share of the requests to group `g`, and advances `first`.
+  VertexShares distribute(int g, std::size_t& first, const FlowPass::LiveLeaves& live) const {
+    VertexShares shares;
+    flows_.distribute(g, first, live, roles_, 1.0,
+                      [&](int v, double share) { shares[v] += share; });
     return shares;
   }
 
-  /// The same for a dependency. Empty: it is down.
-  ByVertex deal(Target target) const {
-    const auto [v, g] = target;
-    if (v >= 0) return flows_.up[index_of(v)] != 0 ? ByVertex{{v, 1.0}} : ByVertex{};
-    Flows::Alive alive;
-    flows_.add_leaves(g, roles_, alive);
+  /// Returns each serving member's share of the calls to `callee`; empty if `callee` is down.
+  VertexShares distribute(Callee callee) const {
+    const auto [v, g] = callee;
+    if (v >= 0) return flows_.is_up[to_index(v)] != 0 ? VertexShares{{v, 1.0}} : VertexShares{};
+    FlowPass::LiveLeaves live;
+    flows_.add_leaves(g, roles_, live);
     std::size_t first = 0;
-    if (!flows_.settle(g, roles_, first, alive)) return {};
+    if (!flows_.check_group(g, roles_, first, live)) return {};
     first = 0;
-    return deal(g, first, alive);
+    return distribute(g, first, live);
   }
 
   /// Splits the calls evenly among the alternatives that are up.
-  void add(const std::vector<Clause>& calls, double share, Shares& shares) const {
-    for (const Clause& call : calls) {
-      std::vector<Target> targets;
-      for (const Need& need : call) {
-        const Target target{need.vertex, need.group};
-        if (call.size() == 1 || !deal(target).empty()) targets.push_back(target);
+  void add_calls(const std::vector<AnyOf>& calls, double share, CallShares& shares) const {
+    for (const AnyOf& call : calls) {
+      std::vector<Callee> callees;
+      for (const Target& option : call) {
+        const Callee callee{option.vertex, option.group};
+        if (call.size() == 1 || !distribute(callee).empty()) callees.push_back(callee);
       }
-      for (const Target& target : targets)
-        shares[target] += share / static_cast<double>(targets.size());
+      for (const Callee& callee : callees)
+        shares[callee] += share / static_cast<double>(callees.size());
     }
   }
 
   /// Adds the calls of a group and its members, which together get `share` of the requests.
-  void add_calls_of(int g, const ByVertex& members, double share, Shares& shares) const {
-    double dealt = 0.0;
-    for (const auto& [v, part] : members) dealt += part;
-    add_calls_below(g, members, share / dealt, shares);
+  void add_group_calls(int g, const VertexShares& members, double share, CallShares& shares) const {
+    double total = 0.0;
+    for (const auto& [v, member_share] : members) total += member_share;
+    add_nested_calls(g, members, share / total, shares);
   }
 
-  /// Returns the share of the requests that reaches the group.
-  double add_calls_below(int g, const ByVertex& members, double scale, Shares& shares) const {
-    double all = 0.0;
-    for (const Member& member : flows_.group(g).members) {
+  /// Adds the calls of group `g`, recursively. Returns the share of the requests that reaches `g`.
+  double add_nested_calls(int g, const VertexShares& members, double scale,
+                          CallShares& shares) const {
+    double total = 0.0;
+    for (const Member& member : flows_.group_at(g).members) {
       if (member.group >= 0) {
-        all += add_calls_below(member.group, members, scale, shares);
-      } else if (const auto part = members.find(member.vertex); part != members.end()) {
-        add(flows_.vertex(member.vertex).calls, scale * part->second, shares);
-        all += scale * part->second;
+        total += add_nested_calls(member.group, members, scale, shares);
+      } else if (const auto member_share = members.find(member.vertex);
+                 member_share != members.end()) {
+        add_calls(flows_.vertex_at(member.vertex).calls, scale * member_share->second, shares);
+        total += scale * member_share->second;
       }
     }
-    if (all > 0) add(flows_.group(g).calls, all, shares);
-    return all;
+    if (total > 0) add_calls(flows_.group_at(g).calls, total, shares);
+    return total;
   }
 
-  /// Notes the calls of one caller, and those that its dependencies make in turn.
-  void follow(const Shares& shares) {
-    for (const auto& [target, share] : shares) {
-      Called& called = called_[target];
-      if (share <= called.share + kRounding) continue;
-      called.share = share;
-      const ByVertex members = deal(target);
-      if (members.empty()) continue;  // the caller is down with it
-      called.vertex = members.begin()->first;
-      called.failing = 1.0;
-      for (const auto& [v, part] : members) called.failing -= part * served_share_[index_of(v)];
-      Shares further;
-      if (target.first >= 0) {
-        add(flows_.vertex(target.first).calls, share, further);
+  /// Records the calls of one caller, and then the calls that its callees make in turn.
+  void propagate(const CallShares& shares) {
+    for (const auto& [callee, share] : shares) {
+      CallStats& stats = stats_[callee];
+      if (share <= stats.share + kRoundingTolerance) continue;
+      stats.share = share;
+      const VertexShares members = distribute(callee);
+      if (members.empty()) continue;  // the callee is down, so the caller is down too
+      stats.vertex = members.begin()->first;
+      stats.error_share = 1.0;
+      for (const auto& [v, member_share] : members)
+        stats.error_share -= member_share * served_share_[to_index(v)];
+      CallShares nested_calls;
+      if (callee.first >= 0) {
+        add_calls(flows_.vertex_at(callee.first).calls, share, nested_calls);
       } else {
-        add_calls_of(target.second, members, share, further);
+        add_group_calls(callee.second, members, share, nested_calls);
       }
-      follow(further);
+      propagate(nested_calls);
     }
   }
 
-  const Flows& flows_;
-  const Flows::RoleCounts& roles_;
+  const FlowPass& flows_;
+  const FlowPass::RoleMask& roles_;
   const std::vector<double>& served_share_;
-  std::map<Target, Called> called_;
+  std::map<Callee, CallStats> stats_;
 };
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// The second layer: who gets how much of the requests, and how much of that is served.
+// Second pass: distributes the requests over the members, and computes how many are served.
 #pragma once
 
 #include <array>
@@ -6,279 +6,285 @@
 #include <limits>
 #include <numeric>
 
-#include "models/compiled/connections.hpp"
+#include "models/compiled/least_connections.hpp"
 #include "models/compiled/serving_reaching.hpp"
 
 namespace nines {
 
-struct Serving::Flows : Reaching {
-  static constexpr int kMostRounds = 5000;  // of the flow through shared members
-  using Reaching::Reaching;
+struct ServingGraph::FlowPass : ReachPass {
+  static constexpr int kMaxRounds = 5000;  // limits the fixed-point iteration in `solve_flows`
+  using ReachPass::ReachPass;
 
   double capacity_of(int v) const {
-    double capacity = vertex(v).capacity_per_s.value_or(std::numeric_limits<double>::infinity());
-    for (const auto& [bit, factor] : vertex(v).degradations) {
-      if (!on(pattern, bit)) capacity *= factor;
+    double capacity = vertex_at(v).capacity_per_s.value_or(std::numeric_limits<double>::infinity());
+    for (const auto& [bit, factor] : vertex_at(v).degradations) {
+      if (!is_on(pattern, bit)) capacity *= factor;
     }
     return capacity;
   }
 
-  /// Of what a member answers, what is right.
-  double right_of(const Vertex& vertex) const {
-    double right = 1.0;
-    for (const auto& [bit, share] : vertex.errors) {
-      if (!on(pattern, bit)) right *= 1.0 - share;
+  /// Returns the share of the responses of `vertex` that are not errors.
+  double success_share(const Vertex& vertex) const {
+    double success = 1.0;
+    for (const auto& [bit, share] : vertex.error_shares) {
+      if (!is_on(pattern, bit)) success *= 1.0 - share;
     }
-    return right;
+    return success;
   }
 
-  double offered_per_s(const Chain& chain) const {
-    double offered_per_s = chain.loads.empty() ? chain.offered_per_s : 0.0;
-    for (const auto& [bit, load] : chain.loads) {
-      if (on(pattern, bit)) offered_per_s = chain.offered_per_s * load;
+  double offered_per_s(const Route& route) const {
+    double offered_per_s = route.load_levels.empty() ? route.offered_per_s : 0.0;
+    for (const auto& [bit, load] : route.load_levels) {
+      if (is_on(pattern, bit)) offered_per_s = route.offered_per_s * load;
     }
     if (loads != nullptr) {
       offered_per_s =
-          chain.offered_per_s * (*loads)[static_cast<std::size_t>(&chain - s.chains.data())];
+          route.offered_per_s * (*loads)[static_cast<std::size_t>(&route - graph.routes.data())];
     }
-    for (const auto& [bit, factor] : chain.factors) {
-      if (on(pattern, bit)) offered_per_s *= factor;
+    for (const auto& [bit, factor] : route.load_factors) {
+      if (is_on(pattern, bit)) offered_per_s *= factor;
     }
     return offered_per_s;
   }
-  std::size_t index_of_group(const Group& row) const {
-    return static_cast<std::size_t>(&row - s.groups.data());
+  std::size_t group_index(const Group& group) const {
+    return static_cast<std::size_t>(&group - graph.groups.data());
   }
-  /// Notes how much comes to each group, if all that is offered passes those before it.
-  void note_arrivals(const std::vector<Alive>& alive) {
-    arriving_per_s.assign(s.groups.size(), 0.0);
-    for (std::size_t c = 0; c < s.chains.size(); ++c) {
-      if (!alive[c].stands) continue;
-      const double all = offered_per_s(c, alive);
-      for (const Step& step : s.chains[c].steps) {
-        const double parts =
+  /// Computes the arrival rate at each group, assuming that no earlier step drops requests.
+  void compute_arrivals(const std::vector<LiveLeaves>& live) {
+    arrivals_per_s.assign(graph.groups.size(), 0.0);
+    for (std::size_t r = 0; r < graph.routes.size(); ++r) {
+      if (!live[r].is_available) continue;
+      const double offered = offered_per_s(r, live);
+      for (const Step& step : graph.routes[r].steps) {
+        const double splits =
             step.kind == Step::Kind::any ? static_cast<double>(step.groups.size()) : 1.0;
-        for (const int g : step.groups) arrive(g, all / parts);
+        for (const int g : step.groups) add_arrivals(g, offered / splits);
       }
     }
   }
-  void arrive(int g, double per_s) {
-    arriving_per_s[index_of(g)] += per_s;
-    for (const Member& member : group(g).members) {
+  void add_arrivals(int g, double per_s) {
+    arrivals_per_s[to_index(g)] += per_s;
+    for (const Member& member : group_at(g).members) {
       if (member.group >= 0) {
-        arrive(member.group, per_s / static_cast<double>(group(g).members.size()));
+        add_arrivals(member.group, per_s / static_cast<double>(group_at(g).members.size()));
       }
     }
   }
-  /// Of a group whose answers come too late: so many times the requests come, most of them again.
-  double times_if_late(const Group& row) const {
-    if (on(pattern, row.in_time)) return 1.0;
-    if (row.more_per_s == 0.0) return row.load_if_late;
-    return std::min(row.most_if_late,
-                    row.load_if_late + row.more_per_s / arriving_per_s[index_of_group(row)]);
+  /// Returns the factor by which retries multiply a group's load; 1 while responses are on time.
+  double retry_factor(const Group& group) const {
+    if (is_on(pattern, group.on_time)) return 1.0;
+    if (group.extra_retries_per_s == 0.0) return group.retry_load_factor;
+    return std::min(
+        group.max_load_factor,
+        group.retry_load_factor + group.extra_retries_per_s / arrivals_per_s[group_index(group)]);
   }
 
-  /// Where there is a cache: hits and misses apart.
-  double offered_per_s(std::size_t c, const std::vector<Alive>& alive) const {
-    const Chain& chain = s.chains[c];
-    const double all = offered_per_s(chain);
-    if (chain.hit_ratio > 0) return all * hit_share(chain, alive[c]);
-    if (chain.hits < 0) return all;
-    const auto hits = index_of(chain.hits);
-    return all * (1.0 - hit_share(s.chains[hits], alive[hits]));
+  /// Returns the offered rate of route `r`. With a cache, that is only the hits or only the misses.
+  double offered_per_s(std::size_t r, const std::vector<LiveLeaves>& live) const {
+    const Route& route = graph.routes[r];
+    const double offered = offered_per_s(route);
+    if (route.hit_ratio > 0) return offered * hit_share(route, live[r]);
+    if (route.hit_route < 0) return offered;
+    const auto hit_route = to_index(route.hit_route);
+    return offered * (1.0 - hit_share(graph.routes[hit_route], live[hit_route]));
   }
-  /// Of all requests those that a cache has: each member its share of the keys.
-  double hit_share(const Chain& chain, const Alive& alive) const {
-    if (!alive.stands) return 0.0;
-    const std::vector<Member>& members = group(chain.steps.back().groups.front()).members;
+  /// Returns the share of requests that hit the cache. Each warm member holds 1/n of the keys.
+  double hit_share(const Route& route, const LiveLeaves& live) const {
+    if (!live.is_available) return 0.0;
+    const std::vector<Member>& members = group_at(route.steps.back().groups.front()).members;
     int warm = 0;
     for (std::size_t m = 0; m < members.size(); ++m) {
-      const std::size_t leaf = alive.leaf.size() - members.size() + m;
-      warm += alive.leaf[leaf] != 0 && on(pattern, members[m].warm) ? 1 : 0;
+      const std::size_t leaf = live.is_live.size() - members.size() + m;
+      warm += live.is_live[leaf] != 0 && is_on(pattern, members[m].cache_warm) ? 1 : 0;
     }
-    return chain.hit_ratio * warm / static_cast<double>(members.size());
+    return route.hit_ratio * warm / static_cast<double>(members.size());
   }
 
-  /// A member, as the component that deals out the requests sees it.
-  struct Seat {
-    std::size_t first = 0;  ///< leaf
+  /// A member's share of its group's requests, as the load balancer assigns it.
+  struct MemberShare {
+    std::size_t first_leaf = 0;
     bool serves = false;
-    double weight = 0.0;  ///< 0: not in view
+    double weight = 0.0;  ///< 0: not in rotation
   };
 
-  /// How a member that does not serve treats a request: an index of Group::retried.
+  /// How a failed member treats a request. These index `Group::retried_elsewhere`.
   static constexpr std::size_t kRefused = 0;
   static constexpr std::size_t kHangs = 1;
   static constexpr std::size_t kSilent = 2;
   static constexpr std::size_t kErrors = 3;
-  std::size_t failure_of(const Member& member) const {
-    if (member.vertex < 0 || up[index_of(member.vertex)] != 0) return kSilent;
-    if (!all_on(pattern, member.host)) return kSilent;
-    if (!all_on(pattern, member.talks)) return kHangs;
-    return all_on(pattern, member.sound) ? kRefused : kErrors;
+  std::size_t failure_sign(const Member& member) const {
+    if (member.vertex < 0 || is_up[to_index(member.vertex)] != 0) return kSilent;
+    if (!all_on(pattern, member.not_silent)) return kSilent;
+    if (!all_on(pattern, member.not_hanging)) return kHangs;
+    return all_on(pattern, member.no_errors) ? kRefused : kErrors;
   }
 
-  /// Who gets how much: those in view, whether they serve or not. Where nobody has a view, those
-  /// who serve.
-  Small<Seat> seats_of(const Group& row, std::size_t first, const Alive& alive,
-                       bool by_role) const {
-    Small<Seat> seats;
-    bool called = false;  // someone who is no backup
-    for (const Member& member : row.members) {
+  /// Returns each member's share. Members in rotation get a share even if they have failed. If
+  /// rotation is not tracked or `by_role` is false, only serving members get one.
+  Small<MemberShare> member_shares(const Group& group, std::size_t first, const LiveLeaves& live,
+                                   bool by_role) const {
+    Small<MemberShare> shares;
+    bool has_regular = false;  // a member that is not a backup is in rotation
+    for (const Member& member : group.members) {
       const std::size_t size =
-          member.vertex >= 0 ? 1 : static_cast<std::size_t>(group(member.group).leaves);
-      Seat seat{first, stands_at(alive, first, size), 0.0};
-      const bool in_view =
-          by_role && member.role != kAlways ? on(pattern, member.role) : seat.serves;
-      if (in_view) seat.weight = member.weight;
-      called = called || (in_view && !member.backup);
-      seats.push_back(seat);
+          member.vertex >= 0 ? 1 : static_cast<std::size_t>(group_at(member.group).leaf_count);
+      MemberShare share{first, any_live(live, first, size), 0.0};
+      const bool in_rotation =
+          by_role && member.active != kAlways ? is_on(pattern, member.active) : share.serves;
+      if (in_rotation) share.weight = member.weight;
+      has_regular = has_regular || (in_rotation && !member.is_backup);
+      shares.push_back(share);
       first += size;
     }
-    bool backed_up = called;  // of several backups the first serves
-    for (std::size_t m = 0; m < seats.size(); ++m) {
-      if (!row.members[m].backup || seats[m].weight == 0.0) continue;
-      if (backed_up) seats[m].weight = 0.0;
-      backed_up = true;
+    bool is_covered = has_regular;  // only the first of several backups serves
+    for (std::size_t m = 0; m < shares.size(); ++m) {
+      if (!group.members[m].is_backup || shares[m].weight == 0.0) continue;
+      if (is_covered) shares[m].weight = 0.0;
+      is_covered = true;
     }
-    if (row.by_connections) weigh_connections(row, seats);
-    if (row.places > 0 && by_role) weigh_roles(row, seats);
+    if (group.least_connections) weigh_connections(group, shares);
+    if (group.active_count > 0 && by_role) weigh_roles(group, shares);
     double total = 0.0;
-    for (const Seat& seat : seats) total += seat.weight;
-    if (total == 0.0) return seats;
-    for (Seat& seat : seats) seat.weight /= total;
-    const auto heaviest =
-        std::find_if(seats.begin(), seats.end(), [](const Seat& seat) { return seat.weight > 0; });
-    if (row.skew == 0.0 || heaviest->weight == 1.0) return seats;
-    const double even = heaviest->weight;
-    const double heavy = std::min(1.0, even * (1.0 + row.skew));
-    for (Seat& seat : seats) seat.weight *= (1.0 - heavy) / (1.0 - even);
-    heaviest->weight = heavy;
-    return seats;
+    for (const MemberShare& share : shares) total += share.weight;
+    if (total == 0.0) return shares;
+    for (MemberShare& share : shares) share.weight /= total;
+    const auto favoured = std::find_if(shares.begin(), shares.end(),
+                                       [](const MemberShare& share) { return share.weight > 0; });
+    if (group.skew == 0.0 || favoured->weight == 1.0) return shares;
+    const double even = favoured->weight;
+    const double skewed = std::min(1.0, even * (1.0 + group.skew));
+    for (MemberShare& share : shares) share.weight *= (1.0 - skewed) / (1.0 - even);
+    favoured->weight = skewed;
+    return shares;
   }
 
-  /// Each active member has its part of the data. If two members hold the same part, its requests
-  /// go to the member that they reach.
-  static void weigh_roles(const Group& row, Small<Seat>& seats) {
+  /// Each active member holds one partition of the data. If two members hold the same partition,
+  /// its requests go to the one that is reachable.
+  static void weigh_roles(const Group& group, Small<MemberShare>& shares) {
     int serving = 0;
-    int others = 0;
-    for (const Seat& seat : seats) {
-      if (seat.weight > 0) (seat.serves ? serving : others) += 1;
+    int failed = 0;
+    for (const MemberShare& share : shares) {
+      if (share.weight > 0) (share.serves ? serving : failed) += 1;
     }
-    if (others == 0) return;
-    const double left = std::max(0, row.places - serving);
-    for (Seat& seat : seats) {
-      if (seat.weight > 0 && !seat.serves) seat.weight = std::min(1.0, left / others);
+    if (failed == 0) return;
+    const double vacant = std::max(0, group.active_count - serving);
+    for (MemberShare& share : shares) {
+      if (share.weight > 0 && !share.serves) share.weight = std::min(1.0, vacant / failed);
     }
   }
 
-  /// Least connections: members that serve get shares in proportion to their capacity, which makes
-  /// their queues alike (M/M/1 at equal utilisation). What a member gets that fails hangs on how
-  /// long a request keeps its connection there, and at the members that serve.
-  void weigh_connections(const Group& row, Small<Seat>& seats) const {
-    ServingMembers serving;
+  /// Least connections: healthy members get shares in proportion to their capacity, which equalises
+  /// their queues (M/M/1 at equal utilisation). A failed member's share depends on how long it
+  /// holds a connection, compared with the healthy members.
+  void weigh_connections(const Group& group, Small<MemberShare>& shares) const {
+    MemberPool healthy;
     double capacity = 0.0;
-    bool unlimited = false;  // one that takes no time has no connections, and gets all
+    // A member with no service time has no connections, and gets every request.
+    bool unlimited = false;
     std::vector<double> fails_after_s;
-    for (std::size_t m = 0; m < seats.size(); ++m) {
-      const Member& member = row.members[m];
-      if (seats[m].weight == 0.0) continue;
-      if (!seats[m].serves) {
-        fails_after_s.push_back(row.fails_after_s[failure_of(member)]);
+    for (std::size_t m = 0; m < shares.size(); ++m) {
+      const Member& member = group.members[m];
+      if (shares[m].weight == 0.0) continue;
+      if (!shares[m].serves) {
+        fails_after_s.push_back(group.fails_after_s[failure_sign(member)]);
         continue;
       }
-      ++serving.members;
-      if (member.vertex >= 0 && vertex(member.vertex).capacity_per_s) {
-        seats[m].weight = capacity_of(member.vertex);
-        capacity += seats[m].weight;
-        serving.holds_s += vertex(member.vertex).concurrency / seats[m].weight;
+      ++healthy.size;
+      if (member.vertex >= 0 && vertex_at(member.vertex).capacity_per_s) {
+        shares[m].weight = capacity_of(member.vertex);
+        capacity += shares[m].weight;
+        healthy.hold_time_s += vertex_at(member.vertex).concurrency / shares[m].weight;
       } else {
         unlimited = true;
       }
     }
-    if (serving.members == 0) return;  // all fail, whoever gets them
-    serving.holds_s = serving.holds_s / serving.members + row.beside_s;
-    if (!unlimited) serving.most_per_s = capacity / serving.members;
-    for (std::size_t m = 0; m < seats.size(); ++m) {
-      const Member& member = row.members[m];
-      const bool limited = member.vertex >= 0 && vertex(member.vertex).capacity_per_s.has_value();
-      if (seats[m].serves && unlimited && limited) seats[m].weight = 0.0;
+    if (healthy.size == 0) return;  // every request fails, whichever member gets it
+    healthy.hold_time_s = healthy.hold_time_s / healthy.size + group.overhead_s;
+    if (!unlimited) healthy.capacity_per_s = capacity / healthy.size;
+    for (std::size_t m = 0; m < shares.size(); ++m) {
+      const Member& member = group.members[m];
+      const bool limited =
+          member.vertex >= 0 && vertex_at(member.vertex).capacity_per_s.has_value();
+      if (shares[m].serves && unlimited && limited) shares[m].weight = 0.0;
     }
     if (fails_after_s.empty()) return;
-    const std::vector<double> shares =
-        shares_of_failing(arriving_per_s[index_of_group(row)], serving, fails_after_s);
-    double of_serving = 0.0;
-    for (const Seat& seat : seats) of_serving += seat.serves ? seat.weight : 0.0;
-    const double left = 1.0 - std::accumulate(shares.begin(), shares.end(), 0.0);
-    auto share = shares.begin();
-    for (Seat& seat : seats) {
-      if (seat.weight == 0.0) continue;
-      seat.weight = seat.serves ? left * seat.weight / of_serving : *share++;
+    const std::vector<double> failed_shares =
+        failed_member_shares(arrivals_per_s[group_index(group)], healthy, fails_after_s);
+    double healthy_weight = 0.0;
+    for (const MemberShare& share : shares) healthy_weight += share.serves ? share.weight : 0.0;
+    const double remaining = 1.0 - std::accumulate(failed_shares.begin(), failed_shares.end(), 0.0);
+    auto next_share = failed_shares.begin();
+    for (MemberShare& share : shares) {
+      if (share.weight == 0.0) continue;
+      share.weight = share.serves ? remaining * share.weight / healthy_weight : *next_share++;
     }
   }
 
-  /// Deals a flow out to the leaves of a group. What meets a member that does not serve is lost, or
-  /// goes to the others who do.
-  template <class To>
-  void deal(int g, std::size_t& first, const Alive& alive, const RoleCounts& roles, double flow,
-            To to) const {
-    const Group& row = group(g);
-    Small<Seat> seats = seats_of(row, first, alive, roles[index_of(g)] != 0);
-    double again = 0.0;
+  /// Distributes `flow` over the leaves of group `g`, calling `sink(vertex, rate)`, and advances
+  /// `first`. Requests that hit a failed member are lost, or retried on the serving members.
+  template <class Sink>
+  void distribute(int g, std::size_t& first, const LiveLeaves& live, const RoleMask& roles,
+                  double flow, Sink sink) const {
+    const Group& group = group_at(g);
+    Small<MemberShare> shares = member_shares(group, first, live, roles[to_index(g)] != 0);
+    double retried = 0.0;
     double serving = 0.0;
-    for (std::size_t m = 0; m < seats.size(); ++m) {
-      if (seats[m].weight == 0.0) continue;
-      if (seats[m].serves) {
-        serving += seats[m].weight;
+    for (std::size_t m = 0; m < shares.size(); ++m) {
+      if (shares[m].weight == 0.0) continue;
+      if (shares[m].serves) {
+        serving += shares[m].weight;
       } else {
-        if (row.retried[failure_of(row.members[m])]) again += seats[m].weight;
+        if (group.retried_elsewhere[failure_sign(group.members[m])]) retried += shares[m].weight;
       }
     }
-    const double more = serving > 0 ? 1.0 + again / serving : 0.0;
-    for (std::size_t m = 0; m < seats.size(); ++m) {
-      const Member& member = row.members[m];
-      const double share = seats[m].serves ? flow * seats[m].weight * more : 0.0;
+    const double retry_boost = serving > 0 ? 1.0 + retried / serving : 0.0;
+    for (std::size_t m = 0; m < shares.size(); ++m) {
+      const Member& member = group.members[m];
+      const double member_flow = shares[m].serves ? flow * shares[m].weight * retry_boost : 0.0;
       if (member.vertex >= 0) {
-        if (share > 0) to(member.vertex, share);
+        if (member_flow > 0) sink(member.vertex, member_flow);
         ++first;
-      } else if (share > 0) {
-        deal(member.group, first, alive, roles, share, to);
+      } else if (member_flow > 0) {
+        distribute(member.group, first, live, roles, member_flow, sink);
       } else {
-        first += static_cast<std::size_t>(group(member.group).leaves);
+        first += static_cast<std::size_t>(group_at(member.group).leaf_count);
       }
     }
   }
-  static bool stands_at(const Alive& alive, std::size_t first, std::size_t size) {
-    const auto from = alive.leaf.begin() + static_cast<std::ptrdiff_t>(first);
+  static bool any_live(const LiveLeaves& live, std::size_t first, std::size_t size) {
+    const auto from = live.is_live.begin() + static_cast<std::ptrdiff_t>(first);
     return std::any_of(from, from + static_cast<std::ptrdiff_t>(size),
                        [](std::uint8_t leaf) { return leaf != 0; });
   }
 
-  /// Deals a flow that enters a step out: `each(k, v, share)` sees every leaf of the step's group
-  /// number k with its share. Returns what leaves the step.
-  template <class Each>
-  double through(const Step& step, std::size_t first, const Alive& alive, const RoleCounts& roles,
-                 double flow, const std::vector<double>& served_share, Each each) const {
-    std::size_t standing = 0;
-    std::size_t at = first;
+  /// Distributes `flow` over a step, calling `visit(k, vertex, rate)` for each serving leaf of the
+  /// step's k-th group. Returns the flow that leaves the step.
+  template <class Visit>
+  double pass_through(const Step& step, std::size_t first, const LiveLeaves& live,
+                      const RoleMask& roles, double flow, const std::vector<double>& served_share,
+                      Visit visit) const {
+    std::size_t available = 0;
+    std::size_t leaf = first;
     for (const int g : step.groups) {
-      const auto size = static_cast<std::size_t>(group(g).leaves);
-      standing += stands_at(alive, at, size) ? 1 : 0;
-      at += size;
+      const auto size = static_cast<std::size_t>(group_at(g).leaf_count);
+      available += any_live(live, leaf, size) ? 1 : 0;
+      leaf += size;
     }
     double passed = step.kind == Step::Kind::any ? 0.0 : 1.0;
     for (std::size_t k = 0; k < step.groups.size(); ++k) {
       const int g = step.groups[k];
-      const bool stands = stands_at(alive, first, static_cast<std::size_t>(group(g).leaves));
+      const bool is_available =
+          any_live(live, first, static_cast<std::size_t>(group_at(g).leaf_count));
       const double in = step.kind != Step::Kind::any ? flow
-                        : stands                     ? flow / static_cast<double>(standing)
+                        : is_available               ? flow / static_cast<double>(available)
                                                      : 0.0;
       double out = 0.0;
-      deal(g, first, alive, roles, in, [&](int v, double share) {
-        out += share * served_share[index_of(v)];
-        each(k, v, share);
+      distribute(g, first, live, roles, in, [&](int v, double share) {
+        out += share * served_share[to_index(v)];
+        visit(k, v, share);
       });
-      out *= times_if_late(group(g));  // done, for nobody
+      // Retries are passed on too, although their clients have given up.
+      out *= retry_factor(group_at(g));
       if (step.kind == Step::Kind::any) {
         passed += out;
       } else {
@@ -288,106 +294,113 @@ struct Serving::Flows : Reaching {
     return step.kind == Step::Kind::any ? passed : flow * passed;
   }
 
-  static bool is_busy(const std::uint64_t* pattern, const Group& row) {
-    return row.queues && on(pattern, row.busy);
+  static bool is_busy(const std::uint64_t* pattern, const Group& group) {
+    return group.has_queue && is_on(pattern, group.has_backlog);
   }
-  /// Members that have a queue to work off: they do as much as they can.
+  /// Returns, by vertex, whether the member has a backlog and so works at full capacity.
   std::vector<std::uint8_t> busy_members() const {
-    std::vector<std::uint8_t> busy(s.vertices.size(), 0);
-    for (const Group& row : s.groups) {
-      if (!is_busy(pattern, row)) continue;
-      for (const Member& member : row.members) {
-        if (member.vertex >= 0) busy[index_of(member.vertex)] = 1;
+    std::vector<std::uint8_t> busy(graph.vertices.size(), 0);
+    for (const Group& group : graph.groups) {
+      if (!is_busy(pattern, group)) continue;
+      for (const Member& member : group.members) {
+        if (member.vertex >= 0) busy[to_index(member.vertex)] = 1;
       }
     }
     return busy;
   }
 
-  /// What groups do for a flow, by group of a step: in passing it on, and in answers that somebody
-  /// waits for. Requests that wait for their turn are answered.
-  struct Done {
+  /// The output of one group of a step: the requests that it passes on, and those that it answers
+  /// while the client still waits. Queued requests count as answered.
+  struct GroupOutput {
     double passed = 0.0;
     double answered = 0.0;
   };
-  void note_done(const Group& row, int v, double share, double served_share, Done& done) const {
-    const bool in_time = on(pattern, row.in_time);
-    const bool waits = row.queues && on(pattern, row.has_room);
-    done.passed += share * served_share * times_if_late(row);
-    if (in_time) done.answered += share * (waits ? right_of(vertex(v)) : served_share);
+  void add_output(const Group& group, int v, double share, double served_share,
+                  GroupOutput& output) const {
+    const bool on_time = is_on(pattern, group.on_time);
+    const bool can_queue = group.has_queue && is_on(pattern, group.queue_has_space);
+    output.passed += share * served_share * retry_factor(group);
+    if (on_time)
+      output.answered += share * (can_queue ? success_share(vertex_at(v)) : served_share);
   }
-  /// How many answers there are for each request that leaves the step.
-  static double answers_of(const Step& step, const std::vector<Done>& done) {
-    Done sum;
+  /// Returns the number of timely responses per request that leaves the step.
+  static double responses_per_request(const Step& step, const std::vector<GroupOutput>& outputs) {
+    GroupOutput sum;
     double product = 1.0;
-    for (const Done& group : done) {
-      sum.passed += group.passed;
-      sum.answered += group.answered;
-      product *= group.passed > 0 ? group.answered / group.passed : 1.0;
+    for (const GroupOutput& output : outputs) {
+      sum.passed += output.passed;
+      sum.answered += output.answered;
+      product *= output.passed > 0 ? output.answered / output.passed : 1.0;
     }
     if (step.kind != Step::Kind::any) return product;
     return sum.passed > 0 ? sum.answered / sum.passed : 1.0;
   }
 
-  /// One for each chain.
-  struct Flow {
+  struct RouteFlow {
     double offered_per_s = 0.0;
     double served_per_s = 0.0;
   };
 
-  /// Flows of all chains together: members that several pass share their capacity in proportion to
-  /// their load. The share that a member serves depends on its load, and that on what those before
-  /// it serve; round by round the stages of the chains become right, the first one first.
-  std::vector<Flow> flows(const std::vector<Alive>& alive, const RoleCounts& roles,
-                          std::vector<double>& load, std::vector<double>& served_share) const {
-    std::vector<Flow> result;
+  /// Solves the flows of all routes together, and fills `load` and `served_share` by vertex. A
+  /// member on several routes divides its capacity in proportion to their loads. Its load depends
+  /// on what earlier steps serve, so this iterates to a fixed point, which spreads from the first
+  /// step.
+  std::vector<RouteFlow> solve_flows(const std::vector<LiveLeaves>& live, const RoleMask& roles,
+                                     std::vector<double>& load,
+                                     std::vector<double>& served_share) const {
+    std::vector<RouteFlow> result;
     served_share.clear();
-    for (const Vertex& vertex : s.vertices) served_share.push_back(right_of(vertex));
+    for (const Vertex& vertex : graph.vertices) served_share.push_back(success_share(vertex));
     const std::vector<std::uint8_t> busy = busy_members();
-    std::vector<Done> done;
-    for (int round = 0; round < kMostRounds; ++round) {
+    std::vector<GroupOutput> outputs;
+    for (int round = 0; round < kMaxRounds; ++round) {
       result.clear();
-      load.assign(s.vertices.size(), 0.0);
-      for (std::size_t c = 0; c < s.chains.size(); ++c) {
-        Flow flow{offered_per_s(c, alive), 0.0};
-        if (alive[c].stands && flow.offered_per_s > 0) {
-          double at = flow.offered_per_s;
-          double answers = 1.0;
+      load.assign(graph.vertices.size(), 0.0);
+      for (std::size_t r = 0; r < graph.routes.size(); ++r) {
+        RouteFlow flow{offered_per_s(r, live), 0.0};
+        if (live[r].is_available && flow.offered_per_s > 0) {
+          double rate = flow.offered_per_s;
+          double response_ratio = 1.0;
           std::size_t first = 0;
-          for (const Step& step : s.chains[c].steps) {
-            done.assign(step.groups.size(), {});
-            at = through(step, first, alive[c], roles, at, served_share,
-                         [&](std::size_t k, int v, double share) {
-                           const Group& row = group(step.groups[k]);
-                           load[index_of(v)] += share * times_if_late(row);
-                           if (row.queues) {
-                             note_done(row, v, share, served_share[index_of(v)], done[k]);
-                           } else {
-                             done[k].passed += share * served_share[index_of(v)];
-                             done[k].answered = done[k].passed;
-                           }
-                         });
-            answers *= answers_of(step, done);
-            for (const int g : step.groups) first += static_cast<std::size_t>(group(g).leaves);
+          for (const Step& step : graph.routes[r].steps) {
+            outputs.assign(step.groups.size(), {});
+            rate =
+                pass_through(step, first, live[r], roles, rate, served_share,
+                             [&](std::size_t k, int v, double share) {
+                               const Group& group = group_at(step.groups[k]);
+                               load[to_index(v)] += share * retry_factor(group);
+                               if (group.has_queue) {
+                                 add_output(group, v, share, served_share[to_index(v)], outputs[k]);
+                               } else {
+                                 outputs[k].passed += share * served_share[to_index(v)];
+                                 outputs[k].answered = outputs[k].passed;
+                               }
+                             });
+            response_ratio *= responses_per_request(step, outputs);
+            for (const int g : step.groups)
+              first += static_cast<std::size_t>(group_at(g).leaf_count);
           }
-          at *= answers * alive[c].keys;
-          flow.served_per_s = at > flow.offered_per_s * (1.0 - kRounding) ? flow.offered_per_s : at;
+          rate *= response_ratio * live[r].key_share;
+          flow.served_per_s =
+              rate > flow.offered_per_s * (1.0 - kRoundingTolerance) ? flow.offered_per_s : rate;
         }
         result.push_back(flow);
       }
-      double moved = 0.0;
-      for (std::size_t v = 0; v < s.vertices.size(); ++v) {
-        if (!s.vertices[v].capacity_per_s || load[v] == 0.0) continue;
-        const double most = capacity_of(static_cast<int>(v)) / load[v];
-        const double share = (busy[v] != 0 ? most : std::min(1.0, most)) * right_of(s.vertices[v]);
-        moved = std::max(moved, std::fabs(share - served_share[v]));
+      double max_change = 0.0;
+      for (std::size_t v = 0; v < graph.vertices.size(); ++v) {
+        if (!graph.vertices[v].capacity_per_s || load[v] == 0.0) continue;
+        const double limit = capacity_of(static_cast<int>(v)) / load[v];
+        const double share =
+            (busy[v] != 0 ? limit : std::min(1.0, limit)) * success_share(graph.vertices[v]);
+        max_change = std::max(max_change, std::fabs(share - served_share[v]));
         served_share[v] = share;
       }
-      if (moved <= 1e-14) break;
+      if (max_change <= 1e-14) break;
     }
     return result;
   }
 
-  std::vector<double> arriving_per_s;  ///< by group
+  std::vector<double> arrivals_per_s;  ///< by group
 };
 
 }  // namespace nines

@@ -1,319 +1,330 @@
-// The evaluation of one pattern, the first of three layers: who reaches whom, and which chains
-// stand.
+// First pass of the evaluation of a pattern: finds which vertices reach each other, and which
+// routes are available.
 #pragma once
 
 #include <boost/pending/disjoint_sets.hpp>
 
-#include "models/compiled/serving_rows.hpp"
+#include "models/compiled/serving_internal.hpp"
 
 namespace nines {
 
-struct Serving::Reaching {
-  // Moving a few numbers throws nothing, whatever the container says for others.
+struct ServingGraph::ReachPass {
+  // Moving these small vectors of numbers cannot throw, whatever the container declares.
   // NOLINTBEGIN(bugprone-exception-escape)
-  /// Whom a set of vertices reaches.
-  struct Reach {
-    Small<std::uint8_t> vertex;  ///< in the set, or linked to a member of it
-    Small<std::uint8_t> label;   ///< sets of working forwarders
-    Small<int> from;             ///< by pairs: the set itself
+  /// The vertices that a set of source vertices can reach.
+  struct ReachSet {
+    Small<std::uint8_t> adjacent;  ///< by vertex: a source, or directly linked to one
+    Small<std::uint8_t> segments;  ///< by `segment` id: reached
+    Small<int> sources;            ///< used instead with `uses_pair_signals`
   };
-  /// The leaves of the groups of a chain that are left, step by step.
-  struct Alive {
-    Small<std::uint8_t> leaf;
+  /// The leaves (member components) of a route in step order, and which of them can serve.
+  struct LiveLeaves {
+    Small<std::uint8_t> is_live;
     Small<int> vertex;  ///< by leaf
-    bool stands = false;
-    double keys = 1.0;  ///< the share of the keys that are served
+    bool is_available = false;
+    double key_share = 1.0;  ///< share of the keys that have a quorum
   };
   // NOLINTEND(bugprone-exception-escape)
-  using Reaches = boost::container::small_vector<Reach, 2>;
-  using RoleCounts = Small<std::uint8_t>;  ///< by group: whether its roles count
+  using ReachSets = boost::container::small_vector<ReachSet, 2>;
+  using RoleMask = Small<std::uint8_t>;  ///< by group: 1 if only its active members may serve
 
-  /// `with_roles`: of a group that is needed only those in service count.
-  Reaching(const Serving& serving, const std::uint64_t* of, bool with_roles)
-      : s(serving), pattern(of), roles_of_needs(serving.groups.size(), with_roles ? 1 : 0) {
-    up.assign(s.vertices.size(), 0);
-    label.assign(s.vertices.size(), -1);
-    if (s.networked && !s.by_pairs) find_labels();
-    for (const int v : s.in_order_) {
-      up[index_of(v)] = on(pattern, vertex(v).usable) && has(v, vertex(v).needs);
+  /// With `respect_roles`, only the active members of a group can satisfy a dependency on it.
+  ReachPass(const ServingGraph& serving_graph, const std::uint64_t* inputs, bool respect_roles)
+      : graph(serving_graph),
+        pattern(inputs),
+        dependency_roles(serving_graph.groups.size(), respect_roles ? 1 : 0) {
+    is_up.assign(graph.vertices.size(), 0);
+    segment.assign(graph.vertices.size(), -1);
+    if (graph.has_network && !graph.uses_pair_signals) find_segments();
+    for (const int v : graph.dependency_order_) {
+      is_up[to_index(v)] =
+          is_on(pattern, vertex_at(v).usable) && dependencies_met(v, vertex_at(v).must_reach);
     }
   }
 
-  const Vertex& vertex(int v) const { return s.vertices[index_of(v)]; }
-  const Group& group(int g) const { return s.groups[index_of(g)]; }
-  bool works(int forwarder) const { return label[index_of(forwarder)] >= 0; }
+  const Vertex& vertex_at(int v) const { return graph.vertices[to_index(v)]; }
+  const Group& group_at(int g) const { return graph.groups[to_index(g)]; }
+  bool is_forwarding(int forwarder) const { return segment[to_index(forwarder)] >= 0; }
 
-  /// Connected sets of working forwarders. A forwarder needs no reachability to be usable, so its
-  /// bit says all.
-  void find_labels() {
-    const std::size_t n = s.vertices.size();
+  /// Labels the connected sets of working forwarders. A forwarder has no network dependencies, so
+  /// its `usable` bit is enough.
+  void find_segments() {
+    const std::size_t n = graph.vertices.size();
     Small<int> rank(n);
     Small<int> parent(n);
     boost::disjoint_sets<int*, int*> sets(rank.data(), parent.data());
     for (std::size_t v = 0; v < n; ++v) {
-      if (!s.vertices[v].forwards || !on(pattern, s.vertices[v].usable)) continue;
-      label[v] = 0;
+      if (!graph.vertices[v].forwards || !is_on(pattern, graph.vertices[v].usable)) continue;
+      segment[v] = 0;
       sets.make_set(static_cast<int>(v));
     }
-    for (const Edge& edge : s.edges) {
-      if (on(pattern, edge.usable) && works(edge.a) && works(edge.b)) {
+    for (const Edge& edge : graph.edges) {
+      if (is_on(pattern, edge.usable) && is_forwarding(edge.a) && is_forwarding(edge.b)) {
         sets.union_set(edge.a, edge.b);
       }
     }
     for (std::size_t v = 0; v < n; ++v) {
-      if (label[v] >= 0) label[v] = sets.find_set(static_cast<int>(v));
+      if (segment[v] >= 0) segment[v] = sets.find_set(static_cast<int>(v));
     }
   }
 
   template <class Vertices>
-  Reach reach_of(const Vertices& from) const {
-    if (s.by_pairs) return {{}, {}, Small<int>(from.begin(), from.end())};
-    Reach reach{Small<std::uint8_t>(s.vertices.size()), Small<std::uint8_t>(s.vertices.size()), {}};
+  ReachSet reach_of(const Vertices& from) const {
+    if (graph.uses_pair_signals) return {{}, {}, Small<int>(from.begin(), from.end())};
+    ReachSet reach{
+        Small<std::uint8_t>(graph.vertices.size()), Small<std::uint8_t>(graph.vertices.size()), {}};
     for (const int v : from) {
-      reach.vertex[index_of(v)] = 1;
-      if (works(v)) reach.label[index_of(label[static_cast<std::size_t>(v)])] = 1;
-      for (const auto& [edge, other] : s.neighbours_[index_of(v)]) {
-        if (!on(pattern, s.edges[index_of(edge)].usable)) continue;
-        reach.vertex[index_of(other)] = 1;
-        if (!works(other)) continue;
-        reach.label[index_of(label[static_cast<std::size_t>(other)])] = 1;
+      reach.adjacent[to_index(v)] = 1;
+      if (is_forwarding(v)) reach.segments[to_index(segment[static_cast<std::size_t>(v)])] = 1;
+      for (const auto& [edge, other] : graph.neighbours_[to_index(v)]) {
+        if (!is_on(pattern, graph.edges[to_index(edge)].usable)) continue;
+        reach.adjacent[to_index(other)] = 1;
+        if (!is_forwarding(other)) continue;
+        reach.segments[to_index(segment[static_cast<std::size_t>(other)])] = 1;
       }
     }
     return reach;
   }
 
-  bool reaches(const Reach& reach, int v) const {
-    const auto i = index_of(v);
-    if (s.by_pairs) {
-      const Bit* const row = s.pair_bits_.data() + i * s.vertices.size();
-      return std::any_of(reach.from.begin(), reach.from.end(),
-                         [&](int other) { return other == v || on(pattern, row[other]); });
+  bool reaches(const ReachSet& reach, int v) const {
+    const auto i = to_index(v);
+    if (graph.uses_pair_signals) {
+      const Bit* const group = graph.pair_bits_.data() + i * graph.vertices.size();
+      return std::any_of(reach.sources.begin(), reach.sources.end(),
+                         [&](int other) { return other == v || is_on(pattern, group[other]); });
     }
-    if (reach.vertex[i] != 0) return true;
-    if (works(v) && reach.label[index_of(label[i])] != 0) return true;
+    if (reach.adjacent[i] != 0) return true;
+    if (is_forwarding(v) && reach.segments[to_index(segment[i])] != 0) return true;
     return std::any_of(
-        s.neighbours_[i].begin(), s.neighbours_[i].end(), [&](const std::pair<int, int>& n) {
-          return works(n.second) && on(pattern, s.edges[index_of(n.first)].usable) &&
-                 reach.label[static_cast<std::size_t>(label[index_of(n.second)])] != 0;
+        graph.neighbours_[i].begin(), graph.neighbours_[i].end(),
+        [&](const std::pair<int, int>& n) {
+          return is_forwarding(n.second) && is_on(pattern, graph.edges[to_index(n.first)].usable) &&
+                 reach.segments[static_cast<std::size_t>(segment[to_index(n.second)])] != 0;
         });
   }
 
-  /// Whether vertex v has what it needs: of each clause one, available and reached.
-  bool has(int v, const std::vector<Clause>& clauses) const {
+  /// True if every clause has a target that is available, and reachable from vertex `v`.
+  bool dependencies_met(int v, const std::vector<AnyOf>& clauses) const {
     if (clauses.empty()) return true;
-    std::optional<Reach> reach;
-    if (s.networked && !vertex(v).attached) reach = reach_of(Small<int>{v});
+    std::optional<ReachSet> reach;
+    if (graph.has_network && !vertex_at(v).direct_attached) reach = reach_of(Small<int>{v});
     const auto reached = [&](int other) {
-      return !reach || vertex(other).attached || reaches(*reach, other);
+      return !reach || vertex_at(other).direct_attached || reaches(*reach, other);
     };
-    return std::all_of(clauses.begin(), clauses.end(), [&](const Clause& clause) {
-      return std::any_of(clause.begin(), clause.end(), [&](const Need& need) {
-        if (need.vertex >= 0) {
-          return up[index_of(need.vertex)] != 0 && reached(need.vertex);
+    return std::all_of(clauses.begin(), clauses.end(), [&](const AnyOf& clause) {
+      return std::any_of(clause.begin(), clause.end(), [&](const Target& target) {
+        if (target.vertex >= 0) {
+          return is_up[to_index(target.vertex)] != 0 && reached(target.vertex);
         }
-        Alive alive;
-        add_leaves(need.group, roles_of_needs, alive);
-        for (std::size_t i = 0; i < alive.leaf.size(); ++i) {
-          if (!reached(alive.vertex[i])) alive.leaf[i] = 0;
+        LiveLeaves live;
+        add_leaves(target.group, dependency_roles, live);
+        for (std::size_t i = 0; i < live.is_live.size(); ++i) {
+          if (!reached(live.vertex[i])) live.is_live[i] = 0;
         }
         std::size_t first = 0;
-        return settle(need.group, roles_of_needs, first, alive) &&
-               keys_served(group(need.group), 0, alive) == 1.0;
+        return check_group(target.group, dependency_roles, first, live) &&
+               served_key_share(group_at(target.group), 0, live) == 1.0;
       });
     });
   }
 
-  /// Where a key has its copies on any members, it is served while enough of them are there: for
-  /// whoever takes the request and reaches most.
-  double keys_served(const Group& row, std::size_t first, const Alive& alive) const {
-    if (row.mixed.copies == 0) return 1.0;
-    double most = 0.0;
-    const auto count = [&](const auto& is_there) {
-      std::vector<int> there(row.mixed.in_racks.size(), 0);
-      for (std::size_t m = 0; m < row.members.size(); ++m) {
-        if (is_there(m)) ++there[index_of(row.mixed.rack[m])];
+  /// Returns the share of keys that have a quorum under `key_placement`. In a network, this is the
+  /// share for the best coordinator among the live members.
+  double served_key_share(const Group& group, std::size_t first, const LiveLeaves& live) const {
+    if (group.key_placement.replicas == 0) return 1.0;
+    double best = 0.0;
+    const auto try_members = [&](const auto& is_available) {
+      std::vector<int> by_rack(group.key_placement.rack_sizes.size(), 0);
+      for (std::size_t m = 0; m < group.members.size(); ++m) {
+        if (is_available(m)) ++by_rack[to_index(group.key_placement.rack_of_member[m])];
       }
-      most = std::max(most, row.mixed.served(there));
+      best = std::max(best, group.key_placement.served_key_share(by_rack));
     };
-    if (!s.networked) {
-      count([&](std::size_t m) { return alive.leaf[first + m] != 0; });
-      return most;
+    if (!graph.has_network) {
+      try_members([&](std::size_t m) { return live.is_live[first + m] != 0; });
+      return best;
     }
-    for (std::size_t taker = 0; taker < row.members.size() && most < 1.0; ++taker) {
-      if (alive.leaf[first + taker] == 0) continue;
-      const Reach reach = reach_of(Small<int>{row.members[taker].vertex});
-      count([&](std::size_t m) {
-        const Member& member = row.members[m];
-        return up[index_of(member.vertex)] != 0 && all_on(pattern, member.conditions) &&
+    for (std::size_t coordinator = 0; coordinator < group.members.size() && best < 1.0;
+         ++coordinator) {
+      if (live.is_live[first + coordinator] == 0) continue;
+      const ReachSet reach = reach_of(Small<int>{group.members[coordinator].vertex});
+      try_members([&](std::size_t m) {
+        const Member& member = group.members[m];
+        return is_up[to_index(member.vertex)] != 0 && all_on(pattern, member.conditions) &&
                reaches(reach, member.vertex);
       });
     }
-    return most;
+    return best;
   }
 
-  /// Takes the roles of a group and of all in it out of the count.
-  void leave_open(int g, RoleCounts& roles) const {
-    roles[index_of(g)] = 0;
-    for (const Member& member : group(g).members) {
-      if (member.group >= 0) leave_open(member.group, roles);
+  /// Clears `roles` for group `g` and all groups nested in it.
+  void ignore_roles(int g, RoleMask& roles) const {
+    roles[to_index(g)] = 0;
+    for (const Member& member : group_at(g).members) {
+      if (member.group >= 0) ignore_roles(member.group, roles);
     }
   }
 
-  /// Each member of a group could serve by itself, however many the group needs, and so it is with
-  /// those that the group is in.
-  bool ask_each(int g, int wanted) {
-    const auto& members = group(g).members;
+  /// Lets a single member suffice in group `target`, and in the groups between it and `g`. Returns
+  /// false if `g` does not contain `target`.
+  bool relax_min_healthy(int g, int target) {
+    const auto& members = group_at(g).members;
     const bool found =
-        g == wanted || std::any_of(members.begin(), members.end(), [&](const Member& m) {
-          return m.group >= 0 && ask_each(m.group, wanted);
+        g == target || std::any_of(members.begin(), members.end(), [&](const Member& m) {
+          return m.group >= 0 && relax_min_healthy(m.group, target);
         });
-    if (found) each_asked[index_of(g)] = 1;
+    if (found) any_member_suffices[to_index(g)] = 1;
     return found;
   }
 
-  void add_leaves(int g, const RoleCounts& roles, Alive& alive, bool ok = true) const {
-    const Group& row = group(g);
-    const bool by_role = !roles.empty() && roles[index_of(g)] != 0;
-    for (const Member& member : row.members) {
-      const bool serves = ok && all_on(pattern, member.conditions) &&
-                          (!by_role || (on(pattern, member.role) && is_called(row, member)));
-      const std::size_t first = alive.leaf.size();
+  void add_leaves(int g, const RoleMask& roles, LiveLeaves& live, bool parent_ok = true) const {
+    const Group& group = group_at(g);
+    const bool by_role = !roles.empty() && roles[to_index(g)] != 0;
+    for (const Member& member : group.members) {
+      const bool serves =
+          parent_ok && all_on(pattern, member.conditions) &&
+          (!by_role || (is_on(pattern, member.active) && is_selected(group, member)));
+      const std::size_t first = live.is_live.size();
       if (member.vertex >= 0) {
-        alive.vertex.push_back(member.vertex);
-        alive.leaf.push_back(serves && up[index_of(member.vertex)] != 0 ? 1 : 0);
+        live.vertex.push_back(member.vertex);
+        live.is_live.push_back(serves && is_up[to_index(member.vertex)] != 0 ? 1 : 0);
       } else {
-        add_leaves(member.group, roles, alive, serves);
+        add_leaves(member.group, roles, live, serves);
       }
-      if (row.needs.empty()) continue;
-      for (std::size_t i = first; i < alive.leaf.size(); ++i) {
-        if (alive.leaf[i] != 0 && !has(alive.vertex[i], row.needs)) alive.leaf[i] = 0;
+      if (group.must_reach.empty()) continue;
+      for (std::size_t i = first; i < live.is_live.size(); ++i) {
+        if (live.is_live[i] != 0 && !dependencies_met(live.vertex[i], group.must_reach))
+          live.is_live[i] = 0;
       }
     }
   }
 
-  /// A backup member is in service only while no other is in view; of several the first.
-  bool is_called(const Group& row, const Member& member) const {
-    if (!member.backup) return true;
-    return std::none_of(row.members.begin(), row.members.end(), [&](const Member& other) {
-      return (!other.backup || &other < &member) && on(pattern, other.role);
+  /// False for a backup member while a regular member or an earlier backup is in rotation.
+  bool is_selected(const Group& group, const Member& member) const {
+    if (!member.is_backup) return true;
+    return std::none_of(group.members.begin(), group.members.end(), [&](const Member& other) {
+      return (!other.is_backup || &other < &member) && is_on(pattern, other.active);
     });
   }
 
-  /// Whether a group stands on the leaves from `first` on; those of groups that do not are taken
-  /// out.
-  bool settle(int g, const RoleCounts& roles, std::size_t& first, Alive& alive) const {
-    const Group& row = group(g);
+  /// Returns whether group `g`, whose leaves start at `first`, is available, and advances `first`.
+  /// Clears the leaves of every unavailable group.
+  bool check_group(int g, const RoleMask& roles, std::size_t& first, LiveLeaves& live) const {
+    const Group& group = group_at(g);
     const std::size_t begin = first;
-    int standing = 0;
-    for (const Member& member : row.members) {
+    int available = 0;
+    for (const Member& member : group.members) {
       if (member.vertex >= 0) {
-        standing += alive.leaf[first++] != 0 ? 1 : 0;
+        available += live.is_live[first++] != 0 ? 1 : 0;
       } else {
-        standing += settle(member.group, roles, first, alive) ? 1 : 0;
+        available += check_group(member.group, roles, first, live) ? 1 : 0;
       }
     }
-    const bool paused = roles[index_of(g)] != 0 && !all_on(pattern, row.pauses);
-    const int need = each_asked.empty() || each_asked[index_of(g)] == 0 ? row.need : 1;
-    if (standing >= need && all_on(pattern, row.conditions) && !paused) return true;
-    std::fill(alive.leaf.begin() + static_cast<std::ptrdiff_t>(begin),
-              alive.leaf.begin() + static_cast<std::ptrdiff_t>(first), std::uint8_t{0});
+    const bool paused = roles[to_index(g)] != 0 && !all_on(pattern, group.pause_conditions);
+    const int required = any_member_suffices.empty() || any_member_suffices[to_index(g)] == 0
+                             ? group.min_healthy
+                             : 1;
+    if (available >= required && all_on(pattern, group.conditions) && !paused) return true;
+    std::fill(live.is_live.begin() + static_cast<std::ptrdiff_t>(begin),
+              live.is_live.begin() + static_cast<std::ptrdiff_t>(first), std::uint8_t{0});
     return false;
   }
 
-  Small<int> vertices_of(const Alive& alive, std::size_t begin, std::size_t end) const {
-    Small<int> of;
+  Small<int> live_vertices(const LiveLeaves& live, std::size_t begin, std::size_t end) const {
+    Small<int> result;
     for (std::size_t i = begin; i < end; ++i) {
-      if (alive.leaf[i] != 0) of.push_back(alive.vertex[i]);
+      if (live.is_live[i] != 0) result.push_back(live.vertex[i]);
     }
-    return of;
+    return result;
   }
 
-  /// Lets only those leaves of a step live that reach each of the sets. Says whether the step still
-  /// stands.
-  bool sweep(const Step& step, const RoleCounts& roles, std::size_t begin, const Reaches& sets,
-             Alive& alive, bool& changed) const {
+  /// Clears the leaves of `step` that are not reachable from every one of `sets`. Returns whether
+  /// the step is still available.
+  bool prune_step(const Step& step, const RoleMask& roles, std::size_t begin, const ReachSets& sets,
+                  LiveLeaves& live, bool& changed) const {
     bool all = true;
     bool any = false;
     std::size_t first = begin;
     for (const int g : step.groups) {
-      const auto end = first + static_cast<std::size_t>(group(g).leaves);
+      const auto end = first + static_cast<std::size_t>(group_at(g).leaf_count);
       for (std::size_t i = first; i < end; ++i) {
-        if (alive.leaf[i] == 0) continue;
-        for (const Reach& set : sets) {
-          if (reaches(set, alive.vertex[i])) continue;
-          alive.leaf[i] = 0;
+        if (live.is_live[i] == 0) continue;
+        for (const ReachSet& set : sets) {
+          if (reaches(set, live.vertex[i])) continue;
+          live.is_live[i] = 0;
           changed = true;
           break;
         }
       }
-      const bool stands = settle(g, roles, first, alive);
-      all = all && stands;
-      any = any || stands;
+      const bool is_available = check_group(g, roles, first, live);
+      all = all && is_available;
+      any = any || is_available;
     }
     return step.kind == Step::Kind::any ? any : all;
   }
 
-  /// What those next to a step must reach: each of its groups where all are passed, else any.
-  Reaches sets_of(const Step& step, std::size_t first, const Alive& alive) const {
-    Reaches sets;
-    Small<int> together;
+  /// Returns the sets that adjacent steps must reach: one per group for `all`, else their union.
+  ReachSets required_sets(const Step& step, std::size_t first, const LiveLeaves& live) const {
+    ReachSets sets;
+    Small<int> combined;
     for (const int g : step.groups) {
-      const auto end = first + static_cast<std::size_t>(group(g).leaves);
-      const Small<int> left = vertices_of(alive, first, end);
+      const auto end = first + static_cast<std::size_t>(group_at(g).leaf_count);
+      const Small<int> leaves = live_vertices(live, first, end);
       first = end;
       if (step.kind == Step::Kind::all) {
-        sets.push_back(reach_of(left));
+        sets.push_back(reach_of(leaves));
       } else {
-        together.insert(together.end(), left.begin(), left.end());
+        combined.insert(combined.end(), leaves.begin(), leaves.end());
       }
     }
-    if (step.kind != Step::Kind::all) sets.push_back(reach_of(together));
+    if (step.kind != Step::Kind::all) sets.push_back(reach_of(combined));
     return sets;
   }
 
-  /// SEMANTICS: forward from the client, then backward; with branches until nothing changes.
-  Alive follow(const Chain& chain, const RoleCounts& roles) const {
-    Alive alive;
-    const std::size_t steps = chain.steps.size();
-    Small<std::size_t> begins;
-    for (const Step& step : chain.steps) {
-      begins.push_back(alive.leaf.size());
-      for (const int g : step.groups) add_leaves(g, roles, alive);
+  /// Prunes unreachable leaves forward from the client, then backward, until nothing changes.
+  LiveLeaves find_live_leaves(const Route& route, const RoleMask& roles) const {
+    LiveLeaves live;
+    const std::size_t steps = route.steps.size();
+    Small<std::size_t> step_starts;
+    for (const Step& step : route.steps) {
+      step_starts.push_back(live.is_live.size());
+      for (const int g : step.groups) add_leaves(g, roles, live);
     }
-    // What a sweep leaves as it was is still as the one before it, in the other direction, left it.
+    // If a sweep changes nothing, the result of the opposite sweep before it still holds.
     bool changed = true;
     for (int sweeps = 0; changed || sweeps < 2; ++sweeps) {
       const bool forward = sweeps % 2 == 0;
       changed = false;
-      Reaches sets;
-      if (s.networked && forward && !chain.from_first) {
-        sets.push_back(reach_of(Small<int>{chain.client}));
+      ReachSets sets;
+      if (graph.has_network && forward && !route.starts_at_queue) {
+        sets.push_back(reach_of(Small<int>{route.client}));
       }
       for (std::size_t k = 0; k < steps; ++k) {
         const std::size_t i = forward ? k : steps - 1 - k;
-        if (!sweep(chain.steps[i], roles, begins[i], sets, alive, changed)) return alive;
-        if (s.networked && k + 1 < steps) sets = sets_of(chain.steps[i], begins[i], alive);
+        if (!prune_step(route.steps[i], roles, step_starts[i], sets, live, changed)) return live;
+        if (graph.has_network && k + 1 < steps)
+          sets = required_sets(route.steps[i], step_starts[i], live);
       }
-      if (!s.networked) break;
+      if (!graph.has_network) break;
     }
     std::size_t first = 0;
-    for (const Step& step : chain.steps) {
+    for (const Step& step : route.steps) {
       for (const int g : step.groups) {
-        alive.keys *= keys_served(group(g), first, alive);
-        first += static_cast<std::size_t>(group(g).leaves);
+        live.key_share *= served_key_share(group_at(g), first, live);
+        first += static_cast<std::size_t>(group_at(g).leaf_count);
       }
     }
-    alive.stands = alive.keys > 0;
-    return alive;
+    live.is_available = live.key_share > 0;
+    return live;
   }
 
-  const Serving& s;
+  const ServingGraph& graph;
   const std::uint64_t* pattern;
-  const std::vector<double>* loads = nullptr;  ///< by chain; none: those of the moment
-  RoleCounts roles_of_needs;
-  std::vector<std::uint8_t> each_asked;  ///< by group: whether any one of its members will do
-  Small<std::uint8_t> up;
-  Small<int> label;  ///< by vertex; -1: no working forwarder
+  const std::vector<double>* loads = nullptr;  ///< load factor by route; null: the current load
+  RoleMask dependency_roles;
+  std::vector<std::uint8_t> any_member_suffices;  ///< by group; overrides `min_healthy`
+  Small<std::uint8_t> is_up;
+  Small<int> segment;  ///< by vertex: its connected set of forwarders; -1: not a working forwarder
 };
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Support: all that matters to a service, and what it may wait for.
+// Computes the support of a service (the components that can affect it) and its possible waits.
 #pragma once
 
 #include <set>
@@ -8,39 +8,40 @@
 
 namespace nines {
 
-using Components = std::set<const CompiledComponent*>;
+using ComponentSet = std::set<const CompiledComponent*>;
 
-/// All that a component or group depends on, and itself.
-void add_support(const CompiledComponent* component, Components& support);
-void add_support(const CompiledGroup* group, Components& support);
-void add_support(const std::vector<CompiledClause>& clauses, Components& support);
+/// Adds the argument's components, and all their transitive dependencies, to `support`.
+void add_support(const CompiledComponent* component, ComponentSet& support);
+void add_support(const CompiledGroup* group, ComponentSet& support);
+void add_support(const std::vector<CompiledAnyOf>& clauses, ComponentSet& support);
 
-/// Those that may fail, in name order.
-Support::Parts parts_of(const Components& support);
+/// Returns the components of `support` that can fail or restart, in name order.
+SupportSet::ComponentList fallible_components(const ComponentSet& support);
 
-/// The support of services in a network. All that forwards, and the links between forwarders,
-/// matter to every service and are found once; each service adds the links of its own end points.
+/// Computes the support of services in a network. Forwarders and the links between them affect
+/// every service, so they are collected once; each service adds the links of its own end points.
 class NetworkSupport {
  public:
-  explicit NetworkSupport(const Graph& graph);
+  explicit NetworkSupport(const NetworkGraph& graph);
 
-  /// Of a service with these end points, to which `own` matters besides.
-  Support with(const std::vector<const CompiledComponent*>& ends, Components own) const;
+  /// Returns `direct`, plus the links of `end_points`, plus the shared network.
+  SupportSet service_support(const std::vector<const CompiledComponent*>& end_points,
+                             ComponentSet direct) const;
 
  private:
   struct Link {
     const CompiledComponent* component;
-    const CompiledComponent* other;
+    const CompiledComponent* peer;
   };
-  Components common_;
-  std::shared_ptr<const Support::Parts> common_parts_;
-  std::unordered_map<const CompiledComponent*, std::vector<Link>> links_of_;  ///< by end point
+  ComponentSet shared_;
+  std::shared_ptr<const SupportSet::ComponentList> shared_fallible_;
+  std::unordered_map<const CompiledComponent*, std::vector<Link>> links_by_end_point_;
 };
 
-/// From all groups that a service depends on.
-std::vector<CompiledService::Wait> waits_of(const ServiceSpec& spec);
+/// Returns the waits of all groups and components that the service depends on.
+std::vector<CompiledService::Wait> collect_waits(const ServiceSpec& spec);
 
-/// Whether a dependency can be available and still fail some requests.
-bool may_fail_partly(const CompiledClause& dependency);
+/// True if `dependency` can be available and still fail some requests.
+bool may_fail_partly(const CompiledAnyOf& dependency);
 
 }  // namespace nines

@@ -1,13 +1,13 @@
-// A client: where the requests of a service come from. It does not fail.
+// The `client` kind: the source of a service's requests. A client never fails.
 #include "models/components/kind.hpp"
 
 namespace nines {
 
-Kind client_kind() {
-  Kind kind;
-  kind.record = {
+ComponentKind client_kind() {
+  ComponentKind kind;
+  kind.schema = {
       "client", "A client: the source of the requests of a service. It does not fail.", {}};
-  kind.part = Part::client;
+  kind.role = NetworkRole::client;
   kind.compile = [](const std::string& name, const Settings&, ModelBuilder&,
                     std::vector<CrewJob>&) {
     CompiledComponent client;

@@ -1,30 +1,34 @@
-// Network devices: what forwards requests between those who are linked to it.
+// Network devices, which forward requests between the components linked to them.
 #include "models/components/kind.hpp"
 
 namespace nines {
 namespace {
 
-/// Switch, router, firewall, WAN and the internet are alike to the simulator: they forward. They
-/// have names of their own because drawings and blame do.
-Kind device(const char* name, const char* help) {
-  Kind kind;
-  kind.part = Part::forwarder;
-  kind.record = {name, help, failing_parameters()};
-  kind.record.parameters.push_back(latency_key());
-  kind.compile = compile_failing;
+/// Returns a forwarding kind. Switches, routers, firewalls, WANs and the internet share this
+/// definition; their names differ for diagrams and for the attribution of downtime.
+ComponentKind device_kind(const char* name, const char* help) {
+  ComponentKind kind;
+  kind.role = NetworkRole::forwarder;
+  kind.schema = {name, help, failable_component_keys()};
+  kind.schema.parameters.push_back(latency_key());
+  kind.compile = compile_failable_component;
   return kind;
 }
 
 }  // namespace
 
-Kind switch_kind() {
-  return device("switch", "A switch: forwards between all components that are linked to it.");
+ComponentKind switch_kind() {
+  return device_kind("switch", "A switch: forwards between all components that are linked to it.");
 }
-Kind router_kind() { return device("router", "A router: forwards between networks."); }
-Kind firewall_kind() {
-  return device("firewall", "A firewall: forwards the traffic that it permits.");
+ComponentKind router_kind() {
+  return device_kind("router", "A router: forwards between networks.");
 }
-Kind wan_kind() { return device("wan", "A wide-area network between sites."); }
-Kind internet_kind() { return device("internet", "The network between clients and a site."); }
+ComponentKind firewall_kind() {
+  return device_kind("firewall", "A firewall: forwards the traffic that it permits.");
+}
+ComponentKind wan_kind() { return device_kind("wan", "A wide-area network between sites."); }
+ComponentKind internet_kind() {
+  return device_kind("internet", "The network between clients and a site.");
+}
 
 }  // namespace nines

@@ -1,29 +1,30 @@
-// A kind of component: its keys, and what it becomes in the model.
+// A kind of component, such as a node or a switch. Each source file in this folder defines one or
+// more kinds, and models/catalogue lists them all.
 #pragma once
 
 #include <functional>
 #include <string>
 #include <vector>
 
-#include "models/mechanisms/failing.hpp"
+#include "models/mechanisms/failure_modes.hpp"
 
 namespace nines {
 
-/// What a kind is to the network.
-enum class Part : unsigned char {
+/// The role that a kind of component plays in the network.
+enum class NetworkRole : unsigned char {
   client,
-  stream,     ///< carries writes from copy to copy, over the network
-  end_point,  ///< forwards nothing, unless it says so
-  storage,    ///< an end point that may be attached directly: without a link, all reach it
+  stream,     ///< carries writes between replicas, over the network
+  end_point,  ///< forwards no traffic unless configured to
+  storage,    ///< an end point that all components reach directly if it has no link
   forwarder,
   link,
   domain,
 };
 
-/// A kind of component: its keys, and what it becomes in the model.
-struct Kind {
-  Record record;
-  Part part = Part::end_point;
+/// The YAML keys of a kind of component, and the function that compiles it into the model.
+struct ComponentKind {
+  MapSchema schema;
+  NetworkRole role = NetworkRole::end_point;
   std::function<CompiledComponent(const std::string& name, const Settings&, ModelBuilder&,
                                   std::vector<CrewJob>&)>
       compile;

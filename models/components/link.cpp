@@ -3,19 +3,19 @@
 
 namespace nines {
 
-Kind link_kind() {
-  Kind kind;
-  kind.part = Part::link;
-  kind.record = {"link", "An undirected network connection between two components.",
-                 failing_parameters()};
-  kind.record.parameters.insert(
-      kind.record.parameters.begin(),
+ComponentKind link_kind() {
+  ComponentKind kind;
+  kind.role = NetworkRole::link;
+  kind.schema = {"link", "An undirected network connection between two components.",
+                 failable_component_keys()};
+  kind.schema.parameters.insert(
+      kind.schema.parameters.begin(),
       names("between", "component",
             "Two ends of the link. One end is a component. The other is a component, a pattern or "
             "a set (`domain:rack-a`), and each component in it gets a link of its own.")
-          .needed());
-  kind.record.parameters.push_back(latency_key());
-  kind.compile = compile_failing;
+          .required());
+  kind.schema.parameters.push_back(latency_key());
+  kind.compile = compile_failable_component;
   return kind;
 }
 

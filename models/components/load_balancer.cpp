@@ -1,14 +1,14 @@
-// A load balancer: hands the requests of a service on to the next group.
+// The `load_balancer` kind, which distributes a service's requests over the next group.
 #include "models/components/kind.hpp"
 
 namespace nines {
 
-Kind load_balancer_kind() {
-  Kind kind;
-  kind.record = {"load_balancer",
+ComponentKind load_balancer_kind() {
+  ComponentKind kind;
+  kind.schema = {"load_balancer",
                  "A load balancer: distributes the requests of a service over the next group.",
-                 serving_parameters()};
-  kind.compile = compile_failing;
+                 serving_component_keys()};
+  kind.compile = compile_failable_component;
   return kind;
 }
 

@@ -1,13 +1,13 @@
-// A node: a machine or instance that runs something.
+// The `node` kind: a machine or instance.
 #include "models/components/kind.hpp"
 
 namespace nines {
 
-Kind node_kind() {
-  Kind kind;
-  kind.record = {"node", "A machine or instance that runs something and may hold data.",
-                 serving_parameters()};
-  kind.compile = compile_failing;
+ComponentKind node_kind() {
+  ComponentKind kind;
+  kind.schema = {"node", "A machine or instance that runs something and may hold data.",
+                 serving_component_keys()};
+  kind.compile = compile_failable_component;
   return kind;
 }
 

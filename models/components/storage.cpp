@@ -1,29 +1,31 @@
-// Storage: what others need to hold their data, shared (a SAN, an array) or single (a disk).
+// Storage kinds: shared `storage` (a SAN or an array) and a single `volume` (a disk).
 #include "models/components/kind.hpp"
 
 namespace nines {
 namespace {
 
-Kind storage(const char* name, const char* help) {
-  Kind kind;
-  kind.part = Part::storage;
-  kind.record = {name, help, serving_parameters()};
-  kind.compile = compile_failing;
+ComponentKind make_storage_kind(const char* name, const char* help) {
+  ComponentKind kind;
+  kind.role = NetworkRole::storage;
+  kind.schema = {name, help, serving_component_keys()};
+  kind.compile = compile_failable_component;
   return kind;
 }
 
 }  // namespace
 
-Kind storage_kind() {
-  return storage("storage",
-                 "Shared storage that other components need: a SAN, an array, a file server. "
-                 "Without a link it is attached directly to the components that need it.");
+ComponentKind storage_kind() {
+  return make_storage_kind(
+      "storage",
+      "Shared storage that other components need: a SAN, an array, a file server. "
+      "Without a link it is attached directly to the components that need it.");
 }
 
-Kind volume_kind() {
-  return storage("volume",
-                 "A disk or a logical volume. Without a link it is attached directly to the "
-                 "components that need it.");
+ComponentKind volume_kind() {
+  return make_storage_kind(
+      "volume",
+      "A disk or a logical volume. Without a link it is attached directly to the "
+      "components that need it.");
 }
 
 }  // namespace nines

@@ -1,34 +1,34 @@
-// A stream: what carries writes to a copy, with failures of its own, over the links beneath.
+// The `stream` kind: a replication stream, which carries writes to a replica and can itself fail.
 #include "models/components/kind.hpp"
 #include "models/mechanisms/replication.hpp"
 
 namespace nines {
 
-Kind stream_kind() {
-  Kind kind;
-  kind.part = Part::stream;
-  kind.record = {"stream",
+ComponentKind stream_kind() {
+  ComponentKind kind;
+  kind.role = NetworkRole::stream;
+  kind.schema = {"stream",
                  "A stream, which carries writes to a copy: a process with failures of its own, "
                  "over the links below it.",
-                 failing_parameters()};
-  std::erase_if(kind.record.parameters, [](const Parameter& p) {
+                 failable_component_keys()};
+  std::erase_if(kind.schema.parameters, [](const Parameter& p) {
     return p.key == "domain" || p.key == "needs" || p.key == "needs_any";
   });
-  std::vector<Parameter>& keys = kind.record.parameters;
+  std::vector<Parameter>& keys = kind.schema.parameters;
   keys.insert(keys.begin(),
               {names("to", "component",
                      "Name of the member of a primary_replica group that receives the writes.")
-                   .needed()
-                   .one(),
+                   .required()
+                   .single(),
                names("from", "component",
                      "Name of the member that sends the writes. Default: the current primary.")
-                   .one()});
+                   .single()});
   for (Parameter& key : stream_keys()) {
-    key.default_text.clear();  // what is left out is as the group says
+    key.default_text.clear();  // an omitted key inherits the group's setting
     key.default_source.clear();
     keys.push_back(std::move(key));
   }
-  kind.compile = compile_failing;
+  kind.compile = compile_failable_component;
   return kind;
 }
 

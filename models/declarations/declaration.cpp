@@ -2,8 +2,8 @@
 
 namespace nines {
 
-const Parameter* find_parameter(const Record& record, const std::string& key) {
-  for (const Parameter& parameter : record.parameters) {
+const Parameter* find_parameter(const MapSchema& schema, const std::string& key) {
+  for (const Parameter& parameter : schema.parameters) {
     if (parameter.key == key) return &parameter;
   }
   return nullptr;
@@ -16,42 +16,42 @@ Parameter Parameter::by_default(std::string text, std::string source) && {
 }
 
 Parameter Parameter::above_zero() && {
-  low_open = true;
+  min_exclusive = true;
   return std::move(*this);
 }
 
-Parameter Parameter::needed() && {
-  required = true;
+Parameter Parameter::required() && {
+  is_required = true;
   return std::move(*this);
 }
 
-Parameter Parameter::for_crews() && {
-  by_people = true;
+Parameter Parameter::allow_crew() && {
+  allows_crew = true;
   return std::move(*this);
 }
 
-Parameter Parameter::touching() && {
-  is_touch = true;
+Parameter Parameter::non_failure_event() && {
+  is_non_failure_event = true;
   return std::move(*this);
 }
 
-Parameter Parameter::older_form_of(std::string other) && {
-  today = std::move(other);
+Parameter Parameter::older_form_of(std::string new_key) && {
+  replaced_by = std::move(new_key);
   return std::move(*this);
 }
 
-Parameter Parameter::one() && {
-  single = true;
+Parameter Parameter::single() && {
+  is_single = true;
   return std::move(*this);
 }
 
-Parameter later_key(std::string key, std::string why) {
-  Parameter p = parameter(std::move(key), Type::text, "Not supported yet.");
-  p.later = std::move(why);
+Parameter unsupported_key(std::string key, std::string missing_feature) {
+  Parameter p = parameter(std::move(key), ValueType::text, "Not supported yet.");
+  p.missing_feature = std::move(missing_feature);
   return p;
 }
 
-Parameter parameter(std::string key, Type type, std::string help) {
+Parameter parameter(std::string key, ValueType type, std::string help) {
   Parameter p;
   p.key = std::move(key);
   p.type = type;
@@ -60,103 +60,103 @@ Parameter parameter(std::string key, Type type, std::string help) {
 }
 
 Parameter quantity(std::string key, Dimension dimension, std::string help) {
-  Parameter p = parameter(std::move(key), Type::quantity, std::move(help));
+  Parameter p = parameter(std::move(key), ValueType::quantity, std::move(help));
   p.dimension = dimension;
-  if (dimension == Dimension::fraction) p.high = 1.0;
+  if (dimension == Dimension::fraction) p.max = 1.0;
   return p;
 }
 
-Parameter count(std::string key, double high, std::string default_text, std::string default_source,
+Parameter count(std::string key, double max, std::string default_text, std::string default_source,
                 std::string help) {
-  Parameter p = parameter(std::move(key), Type::count, std::move(help));
-  p.low = 1;
-  p.high = high;
+  Parameter p = parameter(std::move(key), ValueType::count, std::move(help));
+  p.min = 1;
+  p.max = max;
   return std::move(p).by_default(std::move(default_text), std::move(default_source));
 }
 
 Parameter language_version(std::string key, std::string help) {
-  Parameter p = parameter(std::move(key), Type::count, std::move(help)).needed();
-  p.low = p.high = 1;
+  Parameter p = parameter(std::move(key), ValueType::count, std::move(help)).required();
+  p.min = p.max = 1;
   return p;
 }
 
-Parameter law_of_time(std::string key, std::string help) {
-  return parameter(std::move(key), Type::law, std::move(help));
+Parameter random_time(std::string key, std::string help) {
+  return parameter(std::move(key), ValueType::distribution, std::move(help));
 }
 
 Parameter how_many(std::string key, std::string help) {
-  return parameter(std::move(key), Type::how_many, std::move(help));
+  return parameter(std::move(key), ValueType::how_many, std::move(help));
 }
 
 Parameter selection(std::string key, std::string help) {
-  return names(std::move(key), "component, link, domain or group", std::move(help)).needed();
+  return names(std::move(key), "component, link, domain or group", std::move(help)).required();
 }
 
-Parameter who(std::string key, std::string help) {
-  return names(std::move(key), "crew", std::move(help)).one().needed();
+Parameter crew_name(std::string key, std::string help) {
+  return names(std::move(key), "crew", std::move(help)).single().required();
 }
 
-Parameter word(std::string key, std::vector<std::string> words, std::string help) {
-  Parameter p = parameter(std::move(key), Type::word, std::move(help));
-  p.words = std::move(words);
+Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help) {
+  Parameter p = parameter(std::move(key), ValueType::keyword, std::move(help));
+  p.keywords = std::move(keywords);
   return p;
 }
 
-Parameter truth(std::string key, std::string help) {
-  return parameter(std::move(key), Type::truth, std::move(help));
+Parameter boolean(std::string key, std::string help) {
+  return parameter(std::move(key), ValueType::boolean, std::move(help));
 }
 
 Parameter numbers(std::string key, std::string help) {
-  return parameter(std::move(key), Type::numbers, std::move(help));
+  return parameter(std::move(key), ValueType::numbers, std::move(help));
 }
 
 Parameter names(std::string key, std::string refers_to, std::string help) {
-  Parameter p = parameter(std::move(key), Type::names, std::move(help));
+  Parameter p = parameter(std::move(key), ValueType::names, std::move(help));
   p.refers_to = std::move(refers_to);
   return p;
 }
 
-Parameter bundles(std::string key, std::string refers_to, std::vector<std::string> words,
-                  std::string help) {
+Parameter tagged_names(std::string key, std::string refers_to, std::vector<std::string> keywords,
+                       std::string help) {
   Parameter p = names(std::move(key), std::move(refers_to), std::move(help));
-  p.type = Type::bundles;
-  p.words = std::move(words);
+  p.type = ValueType::tagged_names;
+  p.keywords = std::move(keywords);
   return p;
 }
 
-Parameter table(std::string key, std::shared_ptr<const Record> record, std::string help) {
-  Parameter p = parameter(std::move(key), Type::table, std::move(help));
-  p.record = std::move(record);
+Parameter table(std::string key, std::shared_ptr<const MapSchema> schema, std::string help) {
+  Parameter p = parameter(std::move(key), ValueType::table, std::move(help));
+  p.schema = std::move(schema);
   return p;
 }
 
-Parameter record_of(std::string key, std::shared_ptr<const Record> record, std::string help) {
-  Parameter p = table(std::move(key), std::move(record), std::move(help));
-  p.type = Type::record;
+Parameter map_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help) {
+  Parameter p = table(std::move(key), std::move(schema), std::move(help));
+  p.type = ValueType::map;
   return p;
 }
 
-Parameter record_of(std::string key, std::vector<Parameter> parameters, std::string help) {
-  auto record = std::make_shared<Record>(Record{key, help, std::move(parameters)});
-  return record_of(std::move(key), std::move(record), std::move(help));
+Parameter map_of(std::string key, std::vector<Parameter> parameters, std::string help) {
+  auto schema = std::make_shared<MapSchema>(MapSchema{key, help, std::move(parameters)});
+  return map_of(std::move(key), std::move(schema), std::move(help));
 }
 
 Parameter choice_of(std::string key, std::string name, std::vector<Parameter> choices,
                     std::string help) {
-  auto record = std::make_shared<Record>();
-  record->name = std::move(name);
-  record->help = help;
-  record->exactly_one_of.emplace_back();
-  for (const Parameter& choice : choices) record->exactly_one_of[0].push_back(choice.key);
-  record->parameters = std::move(choices);
-  Parameter p = record_of(std::move(key), std::move(record), std::move(help));
-  p.type = Type::choice;
+  auto schema = std::make_shared<MapSchema>();
+  schema->name = std::move(name);
+  schema->help = help;
+  schema->exactly_one_of.emplace_back();
+  for (const Parameter& choice : choices) schema->exactly_one_of[0].push_back(choice.key);
+  schema->parameters = std::move(choices);
+  Parameter p = map_of(std::move(key), std::move(schema), std::move(help));
+  p.type = ValueType::choice;
   return p;
 }
 
-Parameter list_of(std::string key, std::shared_ptr<const Record> record, std::string help) {
-  Parameter p = record_of(std::move(key), std::move(record), std::move(help));
-  p.type = Type::list;
+Parameter list_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help) {
+  Parameter p = map_of(std::move(key), std::move(schema), std::move(help));
+  p.type = ValueType::list;
   return p;
 }
 

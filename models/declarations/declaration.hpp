@@ -1,5 +1,6 @@
-// Declarations: everything that is said about a key or a kind, once. The reader, its messages, the
-// JSON Schema, the forms of the front end and the reference manual are all made from these.
+// Declarations of the keys of the YAML language. Each key is declared once, with its type, range,
+// default and help text. The parser, its messages, the JSON Schema, the GUI forms and the reference
+// manual are all derived from these. Start here; settings.hpp holds the parsed values.
 #pragma once
 
 #include <memory>
@@ -11,105 +12,105 @@
 
 namespace nines {
 
-struct Record;
+struct MapSchema;
 
-/// What a value may be.
-enum class Type : unsigned char {
-  quantity,   ///< a number with a unit of `dimension`
-  law,        ///< a distribution of a duration; a bare duration is a deterministic one
-  mean,       ///< a duration, short for an exponential law of that mean
-  count,      ///< a whole number
-  how_many,   ///< a whole number of members, a percentage of them, or `all`
-  number,     ///< a pure number
-  numbers,    ///< a list of pure numbers
-  word,       ///< one of `words`
-  text,       ///< anything
-  truth,      ///< true or false
-  hours,      ///< a stretch of the day: 08:00-20:00
-  days,       ///< a day of the week or a stretch of them: mon-fri
-  names,      ///< one name or pattern, or a list of them, of what `refers_to` says
-  bundles,    ///< names, or maps from one of `words` to names, or a list of both
-  record,     ///< a map with the keys of `record`
-  choice,     ///< one key of `record` with its own map, or that key by itself as a word
-  list,       ///< a list of maps with the keys of `record`
-  table,      ///< a map from names of the user's to `record`
-  positions,  ///< where the front end draws things: a map from names to pairs of numbers
-  any,        ///< whatever stands there: who reads it looks at the document
+enum class ValueType : unsigned char {
+  quantity,      ///< a number with a unit of `Parameter::dimension`
+  distribution,  ///< a distribution of a duration; a plain duration is deterministic
+  mean_time,     ///< a duration, taken as the mean of an exponential distribution
+  count,         ///< an integer
+  how_many,      ///< a number of members, a percentage of them, or `all`
+  number,        ///< a dimensionless number
+  numbers,       ///< a list of dimensionless numbers
+  keyword,       ///< one of `Parameter::keywords`
+  text,
+  boolean,
+  hours,         ///< a range of hours in the day: 08:00-20:00
+  days,          ///< a weekday or a range of weekdays: mon-fri
+  names,         ///< one or more names or name patterns; see `Parameter::refers_to`
+  tagged_names,  ///< names, maps from a keyword to names, or a list of both
+  map,           ///< a map that follows `Parameter::schema`
+  choice,        ///< exactly one key of `Parameter::schema`, alone or with its own map
+  list,          ///< a list of maps that follow `Parameter::schema`
+  table,         ///< a map from user-chosen names to maps that follow `Parameter::schema`
+  positions,     ///< diagram coordinates: a map from names to pairs of numbers
+  any,           ///< unchecked; the consumer reads the value from the YAML document
 };
 
-/// One key: its type, range, default and meaning.
+/// Declares one key: its type, range, default and help text.
 struct Parameter {
   std::string key;
-  Type type = Type::text;
+  ValueType type = ValueType::text;
   std::string help;  ///< one sentence
 
   Dimension dimension = Dimension::duration;
-  double low = 0.0;  ///< smallest value, in SI units
-  double high = 1e300;
-  bool low_open = false;   ///< the smallest value itself is refused
-  bool high_open = false;  ///< the largest value itself is refused
-  std::vector<std::string> words;
+  double min = 0.0;  ///< in SI units
+  double max = 1e300;
+  bool min_exclusive = false;
+  bool max_exclusive = false;
+  std::vector<std::string> keywords;
   std::string refers_to;
-  bool single = false;     ///< of names: exactly one
-  bool by_people = false;  ///< of a law: somebody of a crew may have to do it
-  bool is_touch = false;   ///< people or the load bring it about: `--untouched` leaves it out
-  std::shared_ptr<const Record> record;
+  bool is_single = false;    ///< accepts exactly one name, not a list
+  bool allows_crew = false;  ///< the distribution may name a crew with `by(…)`
+  /// Caused by operators or by the load, not by a failure, so `--untouched` omits the key.
+  bool is_non_failure_event = false;
+  std::shared_ptr<const MapSchema> schema;
 
-  bool required = false;
-  std::string default_text;    ///< as one would write it; empty: none
-  std::string default_source;  ///< where the default comes from
-  std::string today;           ///< not empty: this is an older form of that key of the same map
-  std::string later;           ///< not empty: not supported yet, and what it needs
+  bool is_required = false;
+  std::string default_text;     ///< the default in YAML syntax; empty: no default
+  std::string default_source;   ///< the source or rationale of the default
+  std::string replaced_by;      ///< if not empty, this key is an older form of that sibling key
+  std::string missing_feature;  ///< if not empty, the key is unsupported until that feature exists
 
-  // What a key may say of itself besides, each behind its maker.
+  // Modifiers, to be chained after one of the factory functions below.
   Parameter by_default(std::string text, std::string source) &&;
   Parameter above_zero() &&;
-  Parameter needed() &&;
-  Parameter touching() &&;
-  Parameter older_form_of(std::string other) &&;
-  Parameter one() &&;        ///< of names
-  Parameter for_crews() &&;  ///< of a law
+  Parameter required() &&;
+  Parameter non_failure_event() &&;
+  Parameter older_form_of(std::string new_key) &&;
+  Parameter single() &&;
+  Parameter allow_crew() &&;
 };
 
-/// A map with declared keys.
-struct Record {
-  std::string name;  ///< "failure mode"
+/// Declares the keys of a YAML map.
+struct MapSchema {
+  std::string name;  ///< used in messages, e.g. "failure mode"
   std::string help;
   std::vector<Parameter> parameters;
-  /// Of each set exactly one key must be given.
+  /// Sets of alternative keys. Exactly one key of each set must be given.
   std::vector<std::vector<std::string>> exactly_one_of = {};
 };
 
-const Parameter* find_parameter(const Record& record, const std::string& key);
+const Parameter* find_parameter(const MapSchema& schema, const std::string& key);
 
-// The usual makers; the first is of any type that needs no more.
-Parameter parameter(std::string key, Type type, std::string help);
+// Factory functions. `parameter` suits any type that needs no further arguments.
+Parameter parameter(std::string key, ValueType type, std::string help);
 Parameter language_version(std::string key, std::string help);
-Parameter later_key(std::string key, std::string why);
+Parameter unsupported_key(std::string key, std::string missing_feature);
 Parameter quantity(std::string key, Dimension dimension, std::string help);
-/// A whole number from 1 to `high`; the default and where it comes from may be empty.
-Parameter count(std::string key, double high, std::string default_text, std::string default_source,
+/// Declares an integer from 1 to `max`. `default_text` and `default_source` may be empty.
+Parameter count(std::string key, double max, std::string default_text, std::string default_source,
                 std::string help);
-Parameter law_of_time(std::string key, std::string help);
-/// None of them may be meant, unless it is `above_zero`.
+Parameter random_time(std::string key, std::string help);
+/// Declares a number or percentage of members. Zero is valid unless `above_zero()` is chained.
 Parameter how_many(std::string key, std::string help);
-/// Which parts: names, patterns and sets of components, links, domains and groups.
+/// Declares a required list of components, links, domains or groups, by name, pattern or set.
 Parameter selection(std::string key, std::string help);
-/// Who: the name of a crew. A law that is `for_crews` names one with `by(…)`.
-Parameter who(std::string key, std::string help);
-Parameter word(std::string key, std::vector<std::string> words, std::string help);
-Parameter truth(std::string key, std::string help);
+/// Declares the required name of one crew.
+Parameter crew_name(std::string key, std::string help);
+Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help);
+Parameter boolean(std::string key, std::string help);
 Parameter numbers(std::string key, std::string help);
 Parameter names(std::string key, std::string refers_to, std::string help);
-Parameter bundles(std::string key, std::string refers_to, std::vector<std::string> words,
-                  std::string help);
-Parameter table(std::string key, std::shared_ptr<const Record> record, std::string help);
-Parameter record_of(std::string key, std::shared_ptr<const Record> record, std::string help);
-/// The same of a record that is called like its key.
-Parameter record_of(std::string key, std::vector<Parameter> parameters, std::string help);
-/// One of several things, each with settings of its own.
+Parameter tagged_names(std::string key, std::string refers_to, std::vector<std::string> keywords,
+                       std::string help);
+Parameter table(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
+Parameter map_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
+/// Declares a nested map whose schema is named after `key`.
+Parameter map_of(std::string key, std::vector<Parameter> parameters, std::string help);
+/// Declares a choice of exactly one of `choices`, each of which may have its own settings.
 Parameter choice_of(std::string key, std::string name, std::vector<Parameter> choices,
                     std::string help);
-Parameter list_of(std::string key, std::shared_ptr<const Record> record, std::string help);
+Parameter list_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// How many: a number of members, or a share of them.
+// A quantity of group members, given as an absolute number or as a share of the group.
 #pragma once
 
 #include <cstddef>
@@ -12,12 +12,12 @@ enum class Rounding : unsigned char { up, down, nearest };
 struct HowMany {
   double number = 0.0;
   bool is_share = false;
-  bool at_most = false;  ///< `up to`: the share is drawn each time
-  /// How many of so many members that is. Only a share is rounded.
-  int of(std::size_t members, Rounding rounding) const;
+  bool is_upper_bound = false;  ///< written `up to`: the actual share is drawn each time
+  /// Returns the absolute number for a group of size `members`. `rounding` applies only to shares.
+  int count_of(std::size_t members, Rounding rounding) const;
   double share_of(std::size_t members) const;
 };
-/// "3", "25 %", "all", "up to 50 %". None: the text is none of these.
-std::optional<HowMany> how_many_of(std::string text);
+/// Parses "3", "25 %", "all" or "up to 50 %". Returns nullopt for invalid text.
+std::optional<HowMany> parse_how_many(std::string text);
 
 }  // namespace nines

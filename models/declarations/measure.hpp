@@ -1,5 +1,5 @@
-// A measure: what a figure is called and what it counts, said once. Results as text, JSON and CSV,
-// their schemas, studies, plans and the front end read this declaration.
+// Declares a result measure once: its key, help text and unit. The text, JSON and CSV reports,
+// their schemas, studies, plans and the GUI all read this declaration.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/statistics/interval.hpp"
+#include "engine/statistics/confidence_interval.hpp"
 
 namespace nines {
 
@@ -20,17 +20,17 @@ struct Measure {
     amount,
     money_per_year
   };
-  std::string_view key;   ///< "failovers_per_year": in JSON, CSV, studies and plans
+  std::string_view key;   ///< name in JSON, CSV, studies and plans: "failovers_per_year"
   std::string_view help;  ///< one sentence, for schemas and the manual
   Kind kind = Kind::count_per_year;
   bool more_is_better = false;
 };
 
-/// What is known of a measure that has no place of its own in a result.
-struct FigureEstimate {
+/// The estimate of a measure that has no dedicated field in a result.
+struct MeasureEstimate {
   const Measure* measure = nullptr;
   Estimate estimate;
-  std::vector<std::pair<std::string, Estimate>> parts;  ///< by component, largest first
+  std::vector<std::pair<std::string, Estimate>> by_component;  ///< largest first
 };
 
 }  // namespace nines

@@ -13,7 +13,7 @@ const T& get(const Settings& settings, const std::string& key) {
 }
 
 template <class T>
-const std::vector<T>& list(const Settings& settings, const std::string& key) {
+const std::vector<T>& list_or_empty(const Settings& settings, const std::string& key) {
   static const std::vector<T> none;
   return settings.has(key) ? get<std::vector<T>>(settings, key) : none;
 }
@@ -23,32 +23,35 @@ const std::vector<T>& list(const Settings& settings, const std::string& key) {
 const Setting& Settings::at(const std::string& key) const {
   const auto it = values.find(key);
   if (it != values.end()) return it->second;
-  CHECK(has_refused(key) && refused.at(key).is_default, "no setting '{}'", key);
-  return refused.at(key);
+  CHECK(is_invalid(key) && invalid.at(key).is_default, "no setting '{}'", key);
+  return invalid.at(key);
 }
 
-bool Settings::has_refused(const std::string& key) const { return refused.contains(key); }
+bool Settings::is_invalid(const std::string& key) const { return invalid.contains(key); }
 
-bool Settings::given(const std::string& key) const { return has(key) && !at(key).is_default; }
+bool Settings::is_explicit(const std::string& key) const { return has(key) && !at(key).is_default; }
 
-void Settings::each(const std::function<void(const std::string&, const Setting&)>& visit) const {
+void Settings::for_each_key(
+    const std::function<void(const std::string&, const Setting&)>& visit) const {
   for (const auto& [key, setting] : values) {
-    if (const auto* record = std::get_if<Settings>(&setting.value)) record->each(visit);
-    if (const auto* table = std::get_if<std::vector<Entry>>(&setting.value)) {
-      for (const Entry& entry : *table) entry.settings.each(visit);
+    if (const auto* nested = std::get_if<Settings>(&setting.value)) nested->for_each_key(visit);
+    if (const auto* table = std::get_if<std::vector<TableEntry>>(&setting.value)) {
+      for (const TableEntry& entry : *table) entry.settings.for_each_key(visit);
     }
     visit(key, setting);
   }
 }
 
 double Settings::number(const std::string& key) const { return get<double>(*this, key); }
-double Settings::number_or(const std::string& key, double otherwise) const {
-  return has(key) ? number(key) : otherwise;
+double Settings::number_or(const std::string& key, double fallback) const {
+  return has(key) ? number(key) : fallback;
 }
 const std::vector<double>& Settings::numbers(const std::string& key) const {
   return get<std::vector<double>>(*this, key);
 }
-const LawPtr& Settings::law(const std::string& key) const { return get<LawPtr>(*this, key); }
+const DistributionPtr& Settings::distribution(const std::string& key) const {
+  return get<DistributionPtr>(*this, key);
+}
 const std::string& Settings::crew(const std::string& key) const {
   static const std::string none;
   return has(key) ? at(key).crew.name : none;
@@ -56,24 +59,24 @@ const std::string& Settings::crew(const std::string& key) const {
 const std::string& Settings::text(const std::string& key) const {
   return get<std::string>(*this, key);
 }
-const NamedAt& Settings::name(const std::string& key) const {
-  return get<std::vector<NamedAt>>(*this, key).front();
+const LocatedName& Settings::name(const std::string& key) const {
+  return get<std::vector<LocatedName>>(*this, key).front();
 }
-const std::vector<NamedAt>& Settings::names(const std::string& key) const {
-  return list<NamedAt>(*this, key);
+const std::vector<LocatedName>& Settings::names(const std::string& key) const {
+  return list_or_empty<LocatedName>(*this, key);
 }
-const std::vector<Bundle>& Settings::bundles(const std::string& key) const {
-  return list<Bundle>(*this, key);
+const std::vector<TaggedNames>& Settings::tagged_names(const std::string& key) const {
+  return list_or_empty<TaggedNames>(*this, key);
 }
-bool Settings::truth(const std::string& key) const { return has(key) && get<bool>(*this, key); }
-const std::vector<Entry>& Settings::table(const std::string& key) const {
-  return list<Entry>(*this, key);
+bool Settings::boolean(const std::string& key) const { return has(key) && get<bool>(*this, key); }
+const std::vector<TableEntry>& Settings::table(const std::string& key) const {
+  return list_or_empty<TableEntry>(*this, key);
 }
-const std::string& Settings::chosen(const std::string& key) const {
-  const Settings& choice = record(key);
+const std::string& Settings::chosen_key(const std::string& key) const {
+  const Settings& choice = map(key);
   CHECK(choice.values.size() == 1, "setting '{}' is no choice", key);
   return choice.values.begin()->first;
 }
-const Settings& Settings::record(const std::string& key) const { return get<Settings>(*this, key); }
+const Settings& Settings::map(const std::string& key) const { return get<Settings>(*this, key); }
 
 }  // namespace nines

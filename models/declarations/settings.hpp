@@ -1,4 +1,4 @@
-// Settings: what a document says about one thing, checked and typed, each value with its place.
+// Settings: the validated, typed values of one YAML map, each with its position in the source.
 #pragma once
 
 #include <cstdint>
@@ -14,81 +14,83 @@
 
 namespace nines {
 
-/// A stretch of the document's text, in bytes: [begin, end).
-struct Place {
+/// A byte range [begin, end) of the document's text.
+struct SourceSpan {
   std::uint32_t begin = 0;
   std::uint32_t end = 0;
 };
 
-/// A name or a pattern of names, where it stands.
-struct NamedAt {
+/// A name or name pattern, with its position in the source.
+struct LocatedName {
   std::string name;
-  Place place;
+  SourceSpan span;
 };
 
-/// Names under one word: `{all: [cache, db]}`, `{spread: [rack-a, rack-b]}`; a name by itself has
-/// none.
-struct Bundle {
-  std::string word;
-  std::vector<NamedAt> names;
-  Place place;
+/// A list of names under one tag, such as `{all: [cache, db]}` or `{spread: [rack-a, rack-b]}`. A
+/// bare name has an empty tag.
+struct TaggedNames {
+  std::string tag;
+  std::vector<LocatedName> names;
+  SourceSpan span;
 };
 
 struct Setting;
-struct Entry;
+struct TableEntry;
 
-/// Values by key. A key that the document leaves out has its default, or is absent.
+/// The values of a map, by key. An omitted key has its default, or is absent if there is none.
 struct Settings {
   std::map<std::string, Setting> values;
-  /// Keys that are given, but wrong: they have their message. Their defaults stand in for them, so
-  /// that the rest of a draft can be checked; a key without a default has no value here.
-  std::map<std::string, Setting> refused;
-  Place place;
+  /// Keys with an invalid value, which has already been reported. Each holds its default, if it has
+  /// one, so that the rest of the document can still be checked.
+  std::map<std::string, Setting> invalid;
+  SourceSpan span;
 
   bool has(const std::string& key) const { return values.count(key) != 0; }
-  bool has_refused(const std::string& key) const;
-  /// The document has the key, with a right value; a default does not count.
-  bool given(const std::string& key) const;
-  /// The document, or a default, has the key, with a right value or a wrong one.
-  bool says(const std::string& key) const { return has(key) || has_refused(key); }
+  bool is_invalid(const std::string& key) const;
+  /// True if the document itself gives `key` a valid value. A default does not count.
+  bool is_explicit(const std::string& key) const;
+  /// True if `key` has a valid value or a default, or was given an invalid value.
+  bool has_or_invalid(const std::string& key) const { return has(key) || is_invalid(key); }
   const Setting& at(const std::string& key) const;
-  // Each checks that the value has that type.
+  // Typed getters. Each aborts if the value has a different type.
   double number(const std::string& key) const;  ///< in SI units: seconds, per second, fractions
-  double number_or(const std::string& key, double otherwise) const;
+  double number_or(const std::string& key, double fallback) const;
   const std::vector<double>& numbers(const std::string& key) const;
-  HowMany how_many(const std::string& key) const { return *how_many_of(text(key)); }
-  const LawPtr& law(const std::string& key) const;
-  /// Of a law: the crew that `by(…)` names. Empty: it goes by itself, or it is absent.
+  HowMany how_many(const std::string& key) const { return *parse_how_many(text(key)); }
+  const DistributionPtr& distribution(const std::string& key) const;
+  /// Returns the crew that the distribution at `key` names with `by(…)`, or an empty string.
   const std::string& crew(const std::string& key) const;
   const std::string& text(const std::string& key) const;
-  const NamedAt& name(const std::string& key) const;
-  const std::vector<NamedAt>& names(const std::string& key) const;   ///< none if absent
-  const std::vector<Bundle>& bundles(const std::string& key) const;  ///< none if absent
-  bool truth(const std::string& key) const;                          ///< false if absent
-  const Settings& record(const std::string& key) const;
-  /// The entries of a table or a list; none if it is absent.
-  const std::vector<Entry>& table(const std::string& key) const;
-  /// Of a choice: the word that was chosen.
-  const std::string& chosen(const std::string& key) const;
-  /// Visits every key at every depth, those inside a map before the map itself.
-  void each(const std::function<void(const std::string& key, const Setting&)>& visit) const;
+  const LocatedName& name(const std::string& key) const;
+  /// Empty if the key is absent.
+  const std::vector<LocatedName>& names(const std::string& key) const;
+  const std::vector<TaggedNames>& tagged_names(const std::string& key) const;  ///< empty if absent
+  bool boolean(const std::string& key) const;  ///< false if the key is absent
+  const Settings& map(const std::string& key) const;
+  /// Returns the entries of a table or list; empty if the key is absent.
+  const std::vector<TableEntry>& table(const std::string& key) const;
+  /// Returns the alternative that was selected for a `ValueType::choice`.
+  const std::string& chosen_key(const std::string& key) const;
+  /// Calls `visit` for every key, recursively. The keys of a nested map come before the map's key.
+  void for_each_key(const std::function<void(const std::string& key, const Setting&)>& visit) const;
 };
 
-/// Entries of a table, in the order of the document; those of a list have no names.
-struct Entry {
-  NamedAt name;
+/// One entry of a table or list, which keep document order. List entries have an empty name.
+struct TableEntry {
+  LocatedName name;
   Settings settings;
 };
 
 struct Setting {
-  std::variant<double, bool, std::vector<double>, LawPtr, std::string, std::vector<NamedAt>,
-               std::vector<Bundle>, Settings, std::vector<Entry>>
+  std::variant<double, bool, std::vector<double>, DistributionPtr, std::string,
+               std::vector<LocatedName>, std::vector<TaggedNames>, Settings,
+               std::vector<TableEntry>>
       value;
-  Place place;      ///< of the value
-  Place key_place;  ///< of the key
+  SourceSpan span;  ///< position of the value
+  SourceSpan key_span;
   bool is_default = false;
-  std::string text;  ///< as the document, or the declaration of the default, wrote it
-  NamedAt crew;      ///< of a law: who does it; without a name it goes by itself
+  std::string text;  ///< the value as written in the document or in the declared default
+  LocatedName crew;  ///< the crew that a distribution names with `by(…)`; empty name: no crew
 };
 
 }  // namespace nines

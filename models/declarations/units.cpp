@@ -9,49 +9,53 @@ namespace nines {
 namespace {
 
 constexpr std::array kDurations{
-    UnitRow{"h", 3600.0},         UnitRow{"s", 1.0},     UnitRow{"min", 60.0},
-    UnitRow{"d", 86400.0},        UnitRow{"y", kYear_s}, UnitRow{"month", kYear_s / 12.0},
-    UnitRow{"week", 7 * 86400.0}, UnitRow{"ms", 1e-3},   UnitRow{"us", 1e-6},
+    UnitDefinition{"h", 3600.0},         UnitDefinition{"s", 1.0},
+    UnitDefinition{"min", 60.0},         UnitDefinition{"d", 86400.0},
+    UnitDefinition{"y", kYear_s},        UnitDefinition{"month", kYear_s / 12.0},
+    UnitDefinition{"week", 7 * 86400.0}, UnitDefinition{"ms", 1e-3},
+    UnitDefinition{"us", 1e-6},
 };
 constexpr std::array kRates{
-    UnitRow{"/s", 1.0},           UnitRow{"/min", 1.0 / 60.0},  UnitRow{"/h", 1.0 / 3600.0},
-    UnitRow{"/d", 1.0 / 86400.0}, UnitRow{"/y", 1.0 / kYear_s},
+    UnitDefinition{"/s", 1.0},           UnitDefinition{"/min", 1.0 / 60.0},
+    UnitDefinition{"/h", 1.0 / 3600.0},  UnitDefinition{"/d", 1.0 / 86400.0},
+    UnitDefinition{"/y", 1.0 / kYear_s},
 };
 constexpr std::array kSizes{
-    UnitRow{"TB", 1e12}, UnitRow{"GB", 1e9}, UnitRow{"MB", 1e6},
-    UnitRow{"kB", 1e3},  UnitRow{"B", 1.0},  UnitRow{"PB", 1e15},
+    UnitDefinition{"TB", 1e12}, UnitDefinition{"GB", 1e9}, UnitDefinition{"MB", 1e6},
+    UnitDefinition{"kB", 1e3},  UnitDefinition{"B", 1.0},  UnitDefinition{"PB", 1e15},
 };
 constexpr std::array kThroughputs{
-    UnitRow{"MB/s", 1e6},         UnitRow{"Gbit/s", 1e9 / 8.0}, UnitRow{"Mbit/s", 1e6 / 8.0},
-    UnitRow{"GB/s", 1e9},         UnitRow{"kB/s", 1e3},         UnitRow{"B/s", 1.0},
-    UnitRow{"kbit/s", 1e3 / 8.0},
+    UnitDefinition{"MB/s", 1e6},         UnitDefinition{"Gbit/s", 1e9 / 8.0},
+    UnitDefinition{"Mbit/s", 1e6 / 8.0}, UnitDefinition{"GB/s", 1e9},
+    UnitDefinition{"kB/s", 1e3},         UnitDefinition{"B/s", 1.0},
+    UnitDefinition{"kbit/s", 1e3 / 8.0},
 };
-constexpr std::array kWrites{UnitRow{"writes", 1.0}, UnitRow{"write", 1.0}};
-constexpr std::array kFractions{UnitRow{"%", 0.01}};
+constexpr std::array kWrites{UnitDefinition{"writes", 1.0}, UnitDefinition{"write", 1.0}};
+constexpr std::array kFractions{UnitDefinition{"%", 0.01}};
 constexpr std::array<std::string_view, 8> kCurrencies{"USD", "EUR", "KRW", "JPY",
                                                       "GBP", "CNY", "CHF", "INR"};
 
-/// "USD", or "USD/month" and the like: every currency with every ending.
-class InCurrencies {
+/// The units formed by every currency with every suffix, such as "USD" or "USD/month".
+class CurrencyUnits {
  public:
-  explicit InCurrencies(const std::vector<UnitRow>& endings) {
+  explicit CurrencyUnits(const std::vector<UnitDefinition>& suffixes) {
     for (const std::string_view currency : kCurrencies) {
-      for (const UnitRow& ending : endings) {
-        symbols_.push_back(std::string(currency) + std::string(ending.symbol));
-        rows_.push_back({symbols_.back(), ending.factor});
+      for (const UnitDefinition& suffix : suffixes) {
+        symbols_.push_back(std::string(currency) + std::string(suffix.symbol));
+        units_.push_back({symbols_.back(), suffix.to_si});
       }
     }
   }
-  std::span<const UnitRow> rows() const { return rows_; }
+  std::span<const UnitDefinition> units() const { return units_; }
 
  private:
-  std::deque<std::string> symbols_;  // rows point into them
-  std::vector<UnitRow> rows_;
+  std::deque<std::string> symbols_;  // a deque, because `units_` points into these strings
+  std::vector<UnitDefinition> units_;
 };
 
 }  // namespace
 
-std::span<const UnitRow> units_of(Dimension dimension) {
+std::span<const UnitDefinition> units_of(Dimension dimension) {
   switch (dimension) {
     case Dimension::duration:
       return kDurations;
@@ -66,14 +70,15 @@ std::span<const UnitRow> units_of(Dimension dimension) {
     case Dimension::writes:
       return kWrites;
     case Dimension::money: {
-      static const InCurrencies amounts({UnitRow{"", 1.0}});
-      return amounts.rows();
+      static const CurrencyUnits amounts({UnitDefinition{"", 1.0}});
+      return amounts.units();
     }
     case Dimension::money_rate: {
-      static const InCurrencies rates({UnitRow{"/month", 12.0 / kYear_s},
-                                       UnitRow{"/y", 1.0 / kYear_s}, UnitRow{"/h", 1.0 / 3600.0},
-                                       UnitRow{"/d", 1.0 / 86400.0}, UnitRow{"/min", 1.0 / 60.0}});
-      return rates.rows();
+      static const CurrencyUnits rates(
+          {UnitDefinition{"/month", 12.0 / kYear_s}, UnitDefinition{"/y", 1.0 / kYear_s},
+           UnitDefinition{"/h", 1.0 / 3600.0}, UnitDefinition{"/d", 1.0 / 86400.0},
+           UnitDefinition{"/min", 1.0 / 60.0}});
+      return rates.units();
     }
   }
   return {};
@@ -81,7 +86,7 @@ std::span<const UnitRow> units_of(Dimension dimension) {
 
 std::span<const std::string_view> currencies() { return kCurrencies; }
 
-std::string_view noun_of(Dimension dimension) {
+std::string_view describe_dimension(Dimension dimension) {
   switch (dimension) {
     case Dimension::duration:
       return "a duration";
@@ -103,7 +108,7 @@ std::string_view noun_of(Dimension dimension) {
   return {};
 }
 
-std::string_view examples_of(Dimension dimension) {
+std::string_view example_values(Dimension dimension) {
   switch (dimension) {
     case Dimension::duration:
       return "30s, 4h or 90d";

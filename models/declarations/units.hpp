@@ -1,4 +1,4 @@
-// The units of the language: what a quantity may be written in, and what it is in SI.
+// The units that the YAML language accepts for quantities, and their conversion to SI.
 #pragma once
 
 #include <span>
@@ -17,19 +17,20 @@ enum class Dimension : unsigned char {
   money_rate
 };
 
-struct UnitRow {
+struct UnitDefinition {
   std::string_view symbol;
-  double factor;  ///< times the written number: seconds, per second, fractions, bytes
+  double to_si;  ///< converts to seconds, events per second, fractions or bytes
 };
 
-/// All units of a dimension, the one to suggest first. A year is 365 days, a month a twelfth of it.
-std::span<const UnitRow> units_of(Dimension dimension);
-/// "a duration", "a rate", "a percentage".
-std::string_view noun_of(Dimension dimension);
-/// The currencies that amounts of money may be in. They are not converted: a document keeps to one.
+/// Returns all units of `dimension`, the preferred one first. A year is 365 days; a month is 1/12
+/// year.
+std::span<const UnitDefinition> units_of(Dimension dimension);
+/// Returns a phrase for messages, such as "a duration" or "a percentage".
+std::string_view describe_dimension(Dimension dimension);
+/// Returns the supported currencies. There is no conversion: a document must use only one.
 std::span<const std::string_view> currencies();
-/// What to write, for hints: "4h, 30s or 90d".
-std::string_view examples_of(Dimension dimension);
+/// Returns sample values for hints, such as "30s, 4h or 90d".
+std::string_view example_values(Dimension dimension);
 
 inline constexpr double kYear_s = 365.0 * 86400.0;
 

@@ -4,73 +4,77 @@
 #include <string_view>
 #include <utility>
 
-#include "models/mechanisms/roles.hpp"
+#include "models/mechanisms/failover.hpp"
 
 namespace nines {
-Causes::Causes(const Model& model, const std::vector<CompiledService>& services, Cuts& cuts)
+CauseFinder::CauseFinder(const Model& model, const std::vector<CompiledService>& services,
+                         CutFinder& cut_finder)
     : model_(model),
       services_(services),
-      cuts_(cuts),
+      cut_finder_(cut_finder),
       support_(services.size()),
-      refuses_(model.measures.size(), kNone<ModeId>) {
-  for (std::size_t m = 0; m < model.measures.size(); ++m) {
-    const std::string_view name = model.measures[m];
-    if (!name.starts_with(kRefused)) continue;
+      refusal_modes_(model.measure_names.size(), kNone<ModeId>) {
+  for (std::size_t m = 0; m < model.measure_names.size(); ++m) {
+    const std::string_view name = model.measure_names[m];
+    if (!name.starts_with(kFailedOnDemandPrefix)) continue;
     const auto mode = std::find_if(model.modes.begin(), model.modes.end(), [&](const Mode& other) {
-      return other.name == name.substr(kRefused.size());
+      return other.name == name.substr(kFailedOnDemandPrefix.size());
     });
-    refuses_[m] = ModeId(static_cast<std::uint32_t>(mode - model.modes.begin()));
+    refusal_modes_[m] = ModeId(static_cast<std::uint32_t>(mode - model.modes.begin()));
   }
 }
 
-void Causes::earned(const Moment& moment, MeasureId measure) {
-  const ModeId mode = refuses_[index(measure)];
-  if (mode != kNone<ModeId>) refused_.note(moment.t_s, {mode, model_.slot(mode)});
+void CauseFinder::on_reward(const Snapshot& snapshot, MeasureId measure) {
+  const ModeId mode = refusal_modes_[index(measure)];
+  if (mode != kNone<ModeId>) failed_promotions_.add(snapshot.time_s, {mode, model_.slot(mode)});
 }
 
-std::uint32_t Causes::find(const Moment& moment, std::size_t service, std::uint32_t first, Of of) {
-  const std::span<const Fault> refused = refused_.at(moment.t_s);
-  const std::span<const Fault> faults =
-      of == Of::outage_so_far ? std::span<const Fault>() : moment.faults;
-  const auto is_other = [&](const Fault& fault) {
-    return static_cast<std::uint32_t>(fault.origin) != first;
+std::uint32_t CauseFinder::find_cause(const Snapshot& snapshot, std::size_t service,
+                                      std::uint32_t initial_cause, Harm harm) {
+  const std::span<const ModeFailure> failed_promotions = failed_promotions_.at(snapshot.time_s);
+  const std::span<const ModeFailure> faults =
+      harm == Harm::ongoing_outage ? std::span<const ModeFailure>() : snapshot.failures;
+  const auto is_other = [&](const ModeFailure& fault) {
+    return static_cast<std::uint32_t>(fault.root_cause) != initial_cause;
   };
   if (std::none_of(faults.begin(), faults.end(), is_other) &&
-      std::none_of(refused.begin(), refused.end(), is_other)) {
-    return first;
+      std::none_of(failed_promotions.begin(), failed_promotions.end(), is_other)) {
+    return initial_cause;
   }
   std::vector<std::uint32_t> slots;
-  // What happened last at this moment need not be what fails the requests.
-  if (of != Of::failing || std::all_of(faults.begin(), faults.end(), is_other)) {
-    share_out(first, [&](std::uint32_t slot, double) { slots.push_back(slot); });
+  // The last event of this instant is not necessarily the reason why requests fail.
+  if (harm != Harm::failed_requests || std::all_of(faults.begin(), faults.end(), is_other)) {
+    for_each_root(initial_cause, [&](std::uint32_t slot, double) { slots.push_back(slot); });
   }
-  const CutSet down = cuts_.down(service, moment.reading);
-  for (const std::span<const Fault>& some : {faults, refused}) {
-    for (const Fault& fault : some) {
-      const auto slot = static_cast<std::uint32_t>(fault.origin);
+  const CutSet down = cut_finder_.down_components(service, snapshot.state);
+  for (const std::span<const ModeFailure>& fault_list : {faults, failed_promotions}) {
+    for (const ModeFailure& fault : fault_list) {
+      const auto slot = static_cast<std::uint32_t>(fault.root_cause);
       if (std::find(slots.begin(), slots.end(), slot) != slots.end()) continue;
       const auto component = static_cast<std::uint32_t>(model_.modes[index(fault.mode)].component);
-      if (!matters(service, component)) continue;
-      if (some.size() > kMostTried || takes_part(moment, service, down, component, of)) {
+      if (!is_in_support(service, component)) continue;
+      if (fault_list.size() > kMaxTestedFaults ||
+          contributes(snapshot, service, down, component, harm)) {
         slots.push_back(slot);
       }
     }
   }
-  if (slots.empty()) return first;
-  return slots.size() == 1 ? slots.front() : number_of(std::move(slots));
+  if (slots.empty()) return initial_cause;
+  return slots.size() == 1 ? slots.front() : intern_set(std::move(slots));
 }
 
-bool Causes::takes_part(const Moment& moment, std::size_t service, const CutSet& down,
-                        std::uint32_t component, Of of) {
-  if (cuts_.keeps_down(service, down, component, moment.reading)) return true;
-  // Another member could take its role over, but none has.
-  if (!with_roles_) with_roles_.emplace(model_, services_, Cuts::Roles::as_now);
-  return with_roles_->keeps_down(service, down, component, moment.reading) ||
-         (of == Of::failing &&
-          with_roles_->fails_requests(service, down, component, moment.reading));
+bool CauseFinder::contributes(const Snapshot& snapshot, std::size_t service, const CutSet& down,
+                              std::uint32_t component, Harm harm) {
+  if (cut_finder_.is_in_minimal_cut(service, down, component, snapshot.state)) return true;
+  // The component may still hold a role that another member could take over but has not.
+  if (!actual_role_finder_)
+    actual_role_finder_.emplace(model_, services_, CutFinder::RoleAssumption::actual);
+  return actual_role_finder_->is_in_minimal_cut(service, down, component, snapshot.state) ||
+         (harm == Harm::failed_requests &&
+          actual_role_finder_->causes_failed_requests(service, down, component, snapshot.state));
 }
 
-bool Causes::matters(std::size_t service, std::uint32_t component) {
+bool CauseFinder::is_in_support(std::size_t service, std::uint32_t component) {
   std::vector<bool>& support = support_[service];
   if (support.empty()) {
     support.resize(model_.components.size());
@@ -81,12 +85,12 @@ bool Causes::matters(std::size_t service, std::uint32_t component) {
   return support[component];
 }
 
-std::uint32_t Causes::number_of(std::vector<std::uint32_t> slots) {
+std::uint32_t CauseFinder::intern_set(std::vector<std::uint32_t> slots) {
   std::sort(slots.begin(), slots.end());
-  const auto known = std::find(sets_.begin(), sets_.end(), slots);
-  const auto number = static_cast<std::uint32_t>(known - sets_.begin());
-  if (known == sets_.end()) sets_.push_back(std::move(slots));
-  return kFirstSet + number;
+  const auto it = std::find(sets_.begin(), sets_.end(), slots);
+  const auto set_index = static_cast<std::uint32_t>(it - sets_.begin());
+  if (it == sets_.end()) sets_.push_back(std::move(slots));
+  return kFirstSet + set_index;
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Causes: who has the blame for an outage, or for requests that fail. Where several faults of one
-// instant took part, they share it.
+// Attributes an outage, or failed requests, to the root fault that caused it. If several faults at
+// the same instant contributed, they share the attribution equally.
 #pragma once
 
 #include <cstdint>
@@ -8,39 +8,41 @@
 #include <vector>
 
 #include "engine/statistics/observer.hpp"
-#include "models/measures/cuts.hpp"
+#include "models/measures/cut_finder.hpp"
 
 namespace nines {
 
-/// A cause is a number: the slot at the root of a chain of events, or a set of those.
-class Causes {
+/// Finds causes. A cause id is the slot at the root of a chain of events, or names a set of slots.
+class CauseFinder {
  public:
-  /// `cuts` must outlive it.
-  Causes(const Model& model, const std::vector<CompiledService>& services, Cuts& cuts);
+  /// `cut_finder` must outlive this object.
+  CauseFinder(const Model& model, const std::vector<CompiledService>& services,
+              CutFinder& cut_finder);
 
-  void run_begins() { refused_.clear(); }
-  void earned(const Moment& moment, MeasureId measure);
+  void on_run_begin() { failed_promotions_.clear(); }
+  void on_reward(const Snapshot& snapshot, MeasureId measure);
 
-  enum class Of : std::uint8_t { outage, outage_so_far, failing };
-  /// `first` and the faults of this moment that have a part in an outage that begins, or in
-  /// requests that begin to fail; `first` is the slot that ended the service. Of an outage so far,
-  /// `first` and what was to take over and failed when it was asked.
-  std::uint32_t find(const Moment& moment, std::size_t service, std::uint32_t first, Of of);
+  enum class Harm : std::uint8_t { outage_start, ongoing_outage, failed_requests };
+  /// Returns the cause that combines `initial_cause` with the contributing faults of this instant.
+  /// `initial_cause` is the slot that took the service down, or the cause so far. For an ongoing
+  /// outage, only the faults of standbys that failed to take over are added.
+  std::uint32_t find_cause(const Snapshot& snapshot, std::size_t service,
+                           std::uint32_t initial_cause, Harm harm);
 
-  /// Calls `each(slot, share)`; the shares add up to 1.
-  template <class Each>
-  void share_out(std::uint32_t cause, const Each& each) const {
-    if (!is_set(cause)) return each(cause, 1.0);
+  /// Calls `visit(slot, share)` for each root fault of `cause`. The shares add up to 1.
+  template <class Visit>
+  void for_each_root(std::uint32_t cause, const Visit& visit) const {
+    if (!is_set(cause)) return visit(cause, 1.0);
     const std::vector<std::uint32_t>& slots = sets_[cause - kFirstSet];
-    for (const std::uint32_t slot : slots) each(slot, 1.0 / static_cast<double>(slots.size()));
+    for (const std::uint32_t slot : slots) visit(slot, 1.0 / static_cast<double>(slots.size()));
   }
-  /// Turns amounts by cause into amounts by the slot of the root fault.
+  /// Converts amounts by cause id into amounts by the slot of each root fault.
   std::map<std::uint32_t, double> by_root_fault(
       const std::map<std::uint32_t, double>& by_cause) const {
     std::map<std::uint32_t, double> by_slot;
     for (const auto& [cause, amount] : by_cause) {
-      share_out(cause, [&, all = amount](std::uint32_t slot, double share) {
-        by_slot[slot] += share * all;
+      for_each_root(cause, [&, total = amount](std::uint32_t slot, double share) {
+        by_slot[slot] += share * total;
       });
     }
     return by_slot;
@@ -48,23 +50,25 @@ class Causes {
 
  private:
   static constexpr std::uint32_t kFirstSet = 0x80000000U;
-  static constexpr std::size_t kMostTried = 32;  ///< faults of one instant; of more all take part
+  /// Above this, all faults of an instant count.
+  static constexpr std::size_t kMaxTestedFaults = 32;
   bool is_set(std::uint32_t cause) const {
     return cause >= kFirstSet && cause - kFirstSet < sets_.size();
   }
-  bool takes_part(const Moment& moment, std::size_t service, const CutSet& down,
-                  std::uint32_t component, Of of);
-  bool matters(std::size_t service, std::uint32_t component);
-  std::uint32_t number_of(std::vector<std::uint32_t> slots);
+  bool contributes(const Snapshot& snapshot, std::size_t service, const CutSet& down,
+                   std::uint32_t component, Harm harm);
+  bool is_in_support(std::size_t service, std::uint32_t component);
+  std::uint32_t intern_set(std::vector<std::uint32_t> slots);
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
-  Cuts& cuts_;
-  std::optional<Cuts> with_roles_;          ///< made when it is first asked
-  std::vector<std::vector<bool>> support_;  ///< by service and component; filled when asked
+  CutFinder& cut_finder_;
+  std::optional<CutFinder> actual_role_finder_;  ///< created on first use
+  std::vector<std::vector<bool>> support_;       ///< by service and component; filled on first use
   std::vector<std::vector<std::uint32_t>> sets_;
-  std::vector<ModeId> refuses_;  ///< by measure; none: it is about something else
-  FaultsAtOnce refused_;
+  /// By measure: the mode whose failure to take over it counts, or kNone.
+  std::vector<ModeId> refusal_modes_;
+  SimultaneousFailures failed_promotions_;
 };
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Costs: what a system has cost by the end of a run, in the one currency of its document.
+// The cost of a system over a run, in the single currency that its document uses.
 #pragma once
 
 #include <string>
@@ -7,60 +7,60 @@
 
 #include "engine/contract/model.hpp"
 #include "engine/contract/state.hpp"
-#include "engine/statistics/interval.hpp"
+#include "engine/statistics/confidence_interval.hpp"
 
 namespace nines {
 
-/// What a system costs by itself, and what befalls it.
+/// The fixed costs of a system, and the prices of repairs, downtime and losses.
 struct CompiledCosts {
   std::string currency;        ///< empty: nothing has a price
-  double capital_per_s = 0.0;  ///< what was bought, over its lifetime
+  double capital_per_s = 0.0;  ///< purchase prices, amortised over their lifetime
   double running_per_s = 0.0;
-  double lost_write = 0.0;
-  /// What members cost that are not always there; beside `running_per_s`.
-  std::vector<FluidId> rents;
-  /// Members that are bought when they first come: a cell that says so, and the price over the
-  /// lifetime, a second. Beside `capital_per_s`; their groups are among the `rents`.
+  double lost_write_cost = 0.0;
+  /// Running costs of members that come and go, in addition to `running_per_s`.
+  std::vector<FluidId> accrued_costs;
+  /// Members that are bought on first use: a cell that turns 1 then, and the amortised price per
+  /// second, in addition to `capital_per_s`. Their groups also appear in `accrued_costs`.
   std::vector<std::pair<CellId, double>> purchases;
-  std::vector<std::pair<ModeId, double>> repairs;  ///< modes whose repairs have a price
-  std::vector<double> downtime_per_s;              ///< by service
-  std::vector<double> failed_request;              ///< price of one, by service
-  bool any() const { return !currency.empty(); }
+  std::vector<std::pair<ModeId, double>> repairs;  ///< price per repair, for modes that have one
+  std::vector<double> downtime_cost_per_s;         ///< by service
+  std::vector<double> failed_request_cost;         ///< per request, by service
+  bool has_prices() const { return !currency.empty(); }
 };
 
-/// What befell runs, as money. Runs without any are only counted, elsewhere.
+/// The variable costs of many runs. A run without such costs adds nothing.
 struct CostSummary {
-  PairSums repairs;   ///< x: what they cost; y: how many had a price
-  PairSums downtime;  ///< x: of downtime and failed requests
-  PairSums lost;      ///< x: of lost writes
-  PairSums all;       ///< x: the three together, rents and purchases; y: the purchases
+  PairSums repairs;      ///< x: cost of repairs; y: number of repairs with a price
+  PairSums downtime;     ///< x: cost of downtime and failed requests
+  PairSums lost_writes;  ///< x: cost of lost writes
+  PairSums total;        ///< x: the above, plus accrued costs and purchases; y: purchases
 
   static void fields(const auto& a, auto&... s) {
-    a(s.repairs...), a(s.downtime...), a(s.lost...), a(s.all...);
+    a(s.repairs...), a(s.downtime...), a(s.lost_writes...), a(s.total...);
   }
 };
 
-/// Adds up what the runs cost.
+/// Adds up the variable costs of each run.
 class CostMeter {
  public:
   CostMeter(const Model& model, const CompiledCosts& costs)
-      : model_(model), costs_(costs), before_(costs.repairs.size(), 0) {}
+      : model_(model), costs_(costs), failures_at_start_(costs.repairs.size(), 0) {}
 
-  bool idle() const { return !costs_.any(); }
-  /// Starts to count.
-  void open(const State& state);
-  /// `down_s`, `failed_requests`: by service; `lost_writes`: of all groups.
-  void close(const State& state, const std::vector<double>& down_s,
-             const std::vector<double>& failed_requests, double lost_writes, CostSummary& summary);
+  bool is_idle() const { return !costs_.has_prices(); }
+  void start_counting(const State& state);
+  /// `downtime_s` and `failed_requests` are by service; `lost_writes` is the total of all groups.
+  void stop_counting(const State& state, const std::vector<double>& downtime_s,
+                     const std::vector<double>& failed_requests, double lost_writes,
+                     CostSummary& summary);
 
  private:
-  double rents_of(const State& state) const;
+  double accrued_cost(const State& state) const;
 
   const Model& model_;
   const CompiledCosts& costs_;
-  std::vector<std::uint32_t> before_;  ///< failures, by priced mode
-  double rents_before_ = 0.0;
-  double opened_s_ = 0.0;
+  std::vector<std::uint32_t> failures_at_start_;  ///< parallel to `CompiledCosts::repairs`
+  double accrued_at_start_ = 0.0;
+  double start_s_ = 0.0;
 };
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Objectives of services, and how the runs that miss them are counted.
+// Service-level objectives (SLOs), and the keys under which runs that violate them are counted.
 #pragma once
 
 #include <cstdint>
@@ -8,39 +8,39 @@
 
 namespace nines {
 
-/// What one service is to meet in each run.
+/// The objectives that one service must meet in each run.
 struct ServiceObjectives {
   std::optional<double> availability;
-  std::optional<double> requests;  ///< share of them that is served
+  std::optional<double> served_share;  ///< minimum share of requests that must be served
   std::optional<double> rto_s;
 
-  /// Those that a map `objectives` has.
-  static ServiceObjectives in(const Settings& objectives) {
+  /// Reads the objectives from an `objectives` map.
+  static ServiceObjectives from_settings(const Settings& objectives) {
     const auto number = [&](const char* key) {
       return objectives.has(key) ? std::optional(objectives.number(key)) : std::nullopt;
     };
     return {number("availability"), number("requests"), number("rto")};
   }
-  /// These, and for each that is missing that of `others`.
-  ServiceObjectives or_else(const ServiceObjectives& others) const {
-    return {availability ? availability : others.availability,
-            requests ? requests : others.requests, rto_s ? rto_s : others.rto_s};
+  /// Returns these objectives, taking each unset one from `defaults`.
+  ServiceObjectives with_defaults(const ServiceObjectives& defaults) const {
+    return {availability ? availability : defaults.availability,
+            served_share ? served_share : defaults.served_share, rto_s ? rto_s : defaults.rto_s};
   }
-  bool any() const { return availability || requests || rto_s; }
+  bool any() const { return availability || served_share || rto_s; }
 };
 
-/// Key of the runs in which a service has missed an objective, by `Miss`.
-inline constexpr const char* kMissedRuns = "missed_runs";
-enum class Miss : std::uint8_t {
+/// `keyed_sums` key: the number of runs in which a service violated an objective, by `Violation`.
+inline constexpr const char* kViolatingRuns = "missed_runs";
+enum class Violation : std::uint8_t {
   availability,
   requests,
   rto,
-  // Of the first service, for all.
-  requests_of_any,
-  judged,  ///< all runs that were counted so: summaries of earlier releases have none
-  /// The availability objective was met by time, but missed by the share of failed requests.
-  only_by_requests,
-  only_by_requests_of_any,  ///< of the first service, for all
+  // The next two cover all services, and are stored under service 0.
+  requests_any_service,
+  runs_checked,  ///< counts every run checked; absent in summaries of earlier releases
+  /// The availability objective was met by time, but violated by the share of failed requests.
+  availability_by_requests,
+  availability_by_requests_any,  ///< stored under service 0
 };
 
 }  // namespace nines

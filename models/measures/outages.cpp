@@ -9,498 +9,518 @@
 namespace nines {
 namespace {
 
-constexpr std::int32_t kNotOurs = -1;
+constexpr std::int32_t kNoService = -1;
 
 }  // namespace
 
-ServiceObjectives Questions::of(const std::string& service) const {
-  const ServiceObjectives of_all{availability_objective, requests_objective, rto_s};
-  const auto at = own.find(service);
-  return at == own.end() ? of_all : at->second.or_else(of_all);
+ServiceObjectives MeasureOptions::objectives_for(const std::string& service) const {
+  const ServiceObjectives defaults{availability_objective, requests_objective, rto_s};
+  const auto it = service_objectives.find(service);
+  return it == service_objectives.end() ? defaults : it->second.with_defaults(defaults);
 }
 
 OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledService>& services,
-                               Questions questions)
+                               MeasureOptions options)
     : model_(model),
       services_(services),
-      questions_(std::move(questions)),
-      service_of_signal_(model.signals.size(), kNotOurs),
-      watches_(services.size()),
-      loads_(services.size()),
+      options_(std::move(options)),
+      service_of_signal_(model.signals.size(), kNoService),
+      outages_(services.size()),
+      requests_(services.size()),
       services_of_evaluation_(model.evaluations.size()),
       last_cause_(services.size(), kNoCause),
-      cuts_(model, services),
-      causes_(model, services, cuts_),
-      unavailable_(questions_.part_s),
-      slow_(questions_.part_s),
-      priced_down_s_(services.size(), 0.0) {
+      cut_finder_(model, services),
+      causes_(model, services, cut_finder_),
+      availability_violations_(options_.period_s),
+      rto_violations_(options_.period_s),
+      priced_downtime_s_(services.size(), 0.0) {
   for (std::size_t i = 0; i < services.size(); ++i) {
     service_of_signal_[index(services[i].available)] = static_cast<std::int32_t>(i);
-    wholes_ += services[i].part_of ? 0 : 1;
-    objectives_.push_back(services[i].part_of ? ServiceObjectives{}
-                                              : questions_.of(services[i].name));
-    if (!services[i].with_load) continue;
-    with_load_.push_back(static_cast<std::uint32_t>(i));
-    services_of_evaluation_[index(services[i].evaluation)].push_back(with_load_.back());
+    top_level_count_ += services[i].parent ? 0 : 1;
+    objectives_.push_back(services[i].parent ? ServiceObjectives{}
+                                             : options_.objectives_for(services[i].name));
+    if (!services[i].has_load) continue;
+    services_with_load_.push_back(static_cast<std::uint32_t>(i));
+    services_of_evaluation_[index(services[i].evaluation)].push_back(services_with_load_.back());
   }
-  by_service_ = std::ranges::any_of(objectives_, &ServiceObjectives::any) &&
-                (wholes_ > 1 || !questions_.own.empty() || questions_.requests_objective);
-  take();
+  count_per_service_ =
+      std::ranges::any_of(objectives_, &ServiceObjectives::any) &&
+      (top_level_count_ > 1 || !options_.service_objectives.empty() || options_.requests_objective);
+  take_summary();
 }
 
-std::unique_ptr<RunsSummary> OutageObserver::take() {
-  auto fresh = std::make_unique<RunsSummary>();
-  fresh->services.resize(services_.size());
-  for (ServiceSummary& service : fresh->services) {
-    service.down_at.resize(questions_.at_s.size());
+std::unique_ptr<RunsSummary> OutageObserver::take_summary() {
+  auto summary = std::make_unique<RunsSummary>();
+  summary->services.resize(services_.size());
+  for (ServiceSummary& service : summary->services) {
+    service.runs_down_at.resize(options_.sample_times_s.size());
   }
-  std::swap(fresh, summary_);
-  return fresh;
+  std::swap(summary, summary_);
+  return summary;
 }
 
-void OutageObserver::run_begins(const Moment&) {
+void OutageObserver::on_run_begin(const Snapshot&) {
   counting_ = false;
-  causes_.run_begins();
-  down_now_.clear();  // the count of attention begins anew with the run
+  causes_.on_run_begin();
+  down_services_.clear();  // the count of instant subscribers restarts with each run
   std::ranges::fill(last_cause_, kNoCause);
 }
 
-void OutageObserver::open(const Moment& moment, std::uint32_t run) {
+void OutageObserver::start_counting(const Snapshot& snapshot, std::uint32_t run) {
   run_ = run;
   counting_ = true;
-  too_slow_.clear();
-  undecided_.clear();
-  opened_s_ = moment.t_s;
-  unavailable_.open(opened_s_);
-  slow_.open(opened_s_);
-  without_outage_ = wholes_;
-  for (const std::uint32_t i : touched_) {
-    watches_[i] = Watch{};
+  services_over_rto_.clear();
+  open_outages_.clear();
+  start_s_ = snapshot.time_s;
+  availability_violations_.start_run(start_s_);
+  rto_violations_.start_run(start_s_);
+  services_without_outage_ = top_level_count_;
+  for (const std::uint32_t i : dirty_services_) {
+    outages_[i] = OutageState{};
   }
-  touched_.clear();
-  moment.control.attention -= static_cast<int>(down_now_.size());
-  down_now_.clear();
-  for (const std::uint32_t i : with_load_) {
-    Load fresh;
-    fresh.now = loads_[i].now;
-    fresh.since_s = moment.t_s;
-    fresh.cause = loads_[i].cause;
-    loads_[i] = std::move(fresh);
+  dirty_services_.clear();
+  snapshot.control.instant_subscribers -= static_cast<int>(down_services_.size());
+  down_services_.clear();
+  for (const std::uint32_t i : services_with_load_) {
+    RequestState fresh;
+    fresh.rates = requests_[i].rates;
+    fresh.since_s = snapshot.time_s;
+    fresh.cause = requests_[i].cause;
+    requests_[i] = std::move(fresh);
   }
   for (std::size_t i = 0; i < services_.size(); ++i) {
-    if (!moment.reading.value(services_[i].available)) {
-      goes_down(moment, i, last_cause_[i], false);
+    if (!snapshot.state.value(services_[i].available)) {
+      begin_outage(snapshot, i, last_cause_[i], false);
     }
   }
 }
 
-void OutageObserver::touch(std::size_t service) {
-  Watch& watch = watches_[service];
-  if (watch.touched) return;
-  watch.touched = true;
-  watch.down_at.assign(questions_.at_s.size(), false);
-  touched_.push_back(static_cast<std::uint32_t>(service));
+void OutageObserver::mark_dirty(std::size_t service) {
+  OutageState& outage = outages_[service];
+  if (outage.is_dirty) return;
+  outage.is_dirty = true;
+  outage.was_down_at.assign(options_.sample_times_s.size(), false);
+  dirty_services_.push_back(static_cast<std::uint32_t>(service));
 }
 
-void OutageObserver::goes_down(const Moment& moment, std::size_t service, std::uint32_t cause,
-                               bool begins) {
-  touch(service);
-  Watch& watch = watches_[service];
-  if (begins) {
-    if (watch.outages == 0) {
-      watch.first_s = moment.t_s - opened_s_;
-      if (!services_[service].part_of && --without_outage_ == 0 && questions_.until_first_outage) {
-        moment.control.stop = true;
+void OutageObserver::begin_outage(const Snapshot& snapshot, std::size_t service,
+                                  std::uint32_t cause, bool is_new) {
+  mark_dirty(service);
+  OutageState& outage = outages_[service];
+  if (is_new) {
+    if (outage.outages == 0) {
+      outage.first_outage_s = snapshot.time_s - start_s_;
+      if (!services_[service].parent && --services_without_outage_ == 0 &&
+          options_.until_first_outage) {
+        snapshot.control.stop_requested = true;
       }
     } else {
-      summary_->services[service].between_s.add(run_, moment.t_s - watch.since_s, false);
+      summary_->services[service].between_outages_s.add(run_, snapshot.time_s - outage.since_s,
+                                                        false);
     }
-    ++watch.outages;
+    ++outage.outages;
   }
-  watch.up = false;
-  watch.outage_counted = begins;
-  watch.cause = cause;
-  watch.cause_since_s = moment.t_s;
-  watch.since_s = moment.t_s;
-  watch.kept.begin(moment.t_s);
-  ++moment.control.attention;
-  down_now_.push_back(service);
-  watch.work = 0;
-  watch.work_since_s = moment.t_s;
-  look_at_work(moment, service);
-  watch.kept.look(cuts_, service, moment, watch.by_set);
+  outage.up = false;
+  outage.outage_counted = is_new;
+  outage.cause = cause;
+  outage.cause_since_s = snapshot.time_s;
+  outage.since_s = snapshot.time_s;
+  outage.cut_sets.begin_outage(snapshot.time_s);
+  ++snapshot.control.instant_subscribers;
+  down_services_.push_back(service);
+  outage.crew_phase = 0;
+  outage.crew_phase_since_s = snapshot.time_s;
+  update_crew_phase(snapshot, service);
+  outage.cut_sets.update(cut_finder_, service, snapshot, outage.downtime_by_cut_set);
 }
 
-void OutageObserver::comes_up(double t_s, std::size_t service, bool cut_off) {
-  Watch& watch = watches_[service];
-  const double length_s = t_s - watch.since_s;
-  watch.downtime_s += length_s;
-  if (questions_.hours) watch.counted_s += counted_s(watch.since_s, t_s);
+void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) {
+  OutageState& outage = outages_[service];
+  const double length_s = t_s - outage.since_s;
+  outage.downtime_s += length_s;
+  if (options_.service_hours)
+    outage.service_hours_downtime_s += service_time_s(outage.since_s, t_s);
   if (const auto& priced = services_[service].priced_hours)
-    watch.priced_s += priced->counted_s(watch.since_s, t_s);
-  if (unavailable_.asked()) add_to_parts(watch, t_s);
-  watch.by_cause[watch.cause] += t_s - watch.cause_since_s;
-  watch.kept.settle(t_s, watch.by_set);
-  if (watch.work != 0) watch.by_work[watch.work] += t_s - watch.work_since_s;
-  for (std::size_t k = 0; k < questions_.at_s.size(); ++k) {
-    const double at_s = opened_s_ + questions_.at_s[k];
-    if (watch.since_s <= at_s && at_s < t_s) watch.down_at[k] = true;
+    outage.priced_down_s += priced->service_time_s(outage.since_s, t_s);
+  if (availability_violations_.is_enabled()) add_downtime_to_periods(outage, t_s);
+  outage.downtime_by_cause[outage.cause] += t_s - outage.cause_since_s;
+  outage.cut_sets.accumulate(t_s, outage.downtime_by_cut_set);
+  if (outage.crew_phase != 0)
+    outage.downtime_by_crew_phase[outage.crew_phase] += t_s - outage.crew_phase_since_s;
+  for (std::size_t k = 0; k < options_.sample_times_s.size(); ++k) {
+    const double at_s = start_s_ + options_.sample_times_s[k];
+    if (outage.since_s <= at_s && at_s < t_s) outage.was_down_at[k] = true;
   }
-  if (watch.outage_counted) {
-    summary_->services[service].lengths_s.add(run_, length_s, cut_off);
-    watch.longest_s = std::max(watch.longest_s, length_s);
-    if (too_long(service, length_s)) slow_.miss_at(watch.since_s);
+  if (outage.outage_counted) {
+    summary_->services[service].outage_durations_s.add(run_, length_s, censored);
+    outage.longest_outage_s = std::max(outage.longest_outage_s, length_s);
+    if (exceeds_rto(service, length_s)) rto_violations_.add_violation_at(outage.since_s);
   }
-  watch.up = true;
-  watch.since_s = t_s;
+  outage.up = true;
+  outage.since_s = t_s;
 }
 
-void OutageObserver::signal_changed(const Moment& moment, SignalId signal, bool value,
-                                    SlotId origin) {
+void OutageObserver::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
+                                      SlotId origin) {
   const std::int32_t service = service_of_signal_[index(signal)];
-  if (service == kNotOurs) return;
+  if (service == kNoService) return;
   const auto i = static_cast<std::size_t>(service);
   if (!value) {
-    last_cause_[i] =
-        causes_.find(moment, i, static_cast<std::uint32_t>(origin), Causes::Of::outage);
+    last_cause_[i] = causes_.find_cause(snapshot, i, static_cast<std::uint32_t>(origin),
+                                        CauseFinder::Harm::outage_start);
   }
   if (!counting_) {
-    const auto open = undecided_.find(i);
-    if (value && open != undecided_.end()) {
-      if (too_long(i, moment.t_s - open->second)) {
-        too_slow_.insert(i);
-        slow_.miss_at(open->second);
+    const auto it = open_outages_.find(i);
+    if (value && it != open_outages_.end()) {
+      if (exceeds_rto(i, snapshot.time_s - it->second)) {
+        services_over_rto_.insert(i);
+        rto_violations_.add_violation_at(it->second);
       }
-      undecided_.erase(open);
+      open_outages_.erase(it);
     }
     return;
   }
   if (!value) {
-    goes_down(moment, i, last_cause_[i], true);
+    begin_outage(snapshot, i, last_cause_[i], true);
     return;
   }
-  comes_up(moment.t_s, i, false);
-  --moment.control.attention;
-  std::erase(down_now_, i);
+  end_outage(snapshot.time_s, i, false);
+  --snapshot.control.instant_subscribers;
+  std::erase(down_services_, i);
 }
 
-void OutageObserver::settle_load(double t_s, std::size_t service) {
-  Load& load = loads_[service];
-  const double span_s = t_s - load.since_s;
-  load.since_s = t_s;
-  const ServiceNumbers& now = load.now;
-  if (!(span_s > 0) || !(now.offered_per_s > 0)) return;
-  load.offered += now.offered_per_s * span_s;
-  load.stale += now.stale_per_s * span_s;
-  const double missing = now.offered_per_s - now.served_per_s;
-  if (questions_.hours && services_[service].counts_failed_requests) {
-    const double in_hours_s = counted_s(t_s - span_s, t_s);
-    load.offered_in_hours += now.offered_per_s * in_hours_s;
-    load.unserved_in_hours += std::max(0.0, missing) * in_hours_s;
+void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
+  RequestState& requests = requests_[service];
+  const double elapsed_s = t_s - requests.since_s;
+  requests.since_s = t_s;
+  const ServiceNumbers& rates = requests.rates;
+  if (!(elapsed_s > 0) || !(rates.offered_per_s > 0)) return;
+  requests.offered += rates.offered_per_s * elapsed_s;
+  requests.stale += rates.stale_per_s * elapsed_s;
+  const double failed_per_s = rates.offered_per_s - rates.served_per_s;
+  if (options_.service_hours && services_[service].counts_failed_requests) {
+    const double in_hours_s = service_time_s(t_s - elapsed_s, t_s);
+    requests.offered_in_hours += rates.offered_per_s * in_hours_s;
+    requests.failed_in_hours += std::max(0.0, failed_per_s) * in_hours_s;
   }
-  if (missing > 0) {
-    load.unserved += missing * span_s;
-    load.unserved_by_cause[load.cause] += missing * span_s;
-    if (now.available > 0) load.degraded_s += span_s;
+  if (failed_per_s > 0) {
+    requests.failed += failed_per_s * elapsed_s;
+    requests.failed_by_cause[requests.cause] += failed_per_s * elapsed_s;
+    if (rates.available > 0) requests.degraded_s += elapsed_s;
   }
-  if (std::isinf(now.response_s)) {
-    load.saturated_s += span_s;
-    if (!(now.available > 0)) load.saturated_down_s += span_s;
-  } else if (services_[service].with_responses && now.served_per_s > 0) {
-    const double requests = now.served_per_s * span_s;
-    load.responded += requests;
-    load.response_s += requests * now.response_s;
-    if (now.response_law == 0.0) return;
-    if (load.weights == nullptr) {
-      load.weights = &summary_->services[service].response_laws[now.response_law];
+  if (std::isinf(rates.response_s)) {
+    requests.saturated_s += elapsed_s;
+    if (!(rates.available > 0)) requests.saturated_down_s += elapsed_s;
+  } else if (services_[service].has_response_times && rates.served_per_s > 0) {
+    const double served = rates.served_per_s * elapsed_s;
+    requests.responses += served;
+    requests.response_sum_s += served * rates.response_s;
+    if (rates.response_id == 0.0) return;
+    if (requests.weights == nullptr) {
+      requests.weights = &summary_->services[service].response_distributions[rates.response_id];
     }
-    (*load.weights)[run_ % Spans::kGroups] += requests;
+    (*requests.weights)[run_ % CensoredTimes::kRunGroups] += served;
   }
 }
 
-void OutageObserver::evaluated(const Moment& moment, EvaluationId evaluation,
-                               std::span<const double> numbers) {
+void OutageObserver::on_numbers_change(const Snapshot& snapshot, EvaluationId evaluation,
+                                       std::span<const double> numbers) {
   for (const std::uint32_t i : services_of_evaluation_[index(evaluation)]) {
-    if (counting_) settle_load(moment.t_s, i);
-    const double* const own = numbers.data() + services_[i].first_number;
-    const auto fails = [](const ServiceNumbers& now) {
-      return now.offered_per_s > now.served_per_s;
+    if (counting_) accumulate_requests(snapshot.time_s, i);
+    const double* const service_numbers = numbers.data() + services_[i].first_number;
+    const auto is_failing = [](const ServiceNumbers& rates) {
+      return rates.offered_per_s > rates.served_per_s;
     };
-    const bool failed = fails(loads_[i].now);
-    loads_[i].now = ServiceNumbers::read(own);
-    if (!failed && fails(loads_[i].now)) {
-      loads_[i].cause =
-          causes_.find(moment, i, static_cast<std::uint32_t>(moment.origin), Causes::Of::failing);
+    const bool was_failing = is_failing(requests_[i].rates);
+    requests_[i].rates = ServiceNumbers::read(service_numbers);
+    if (!was_failing && is_failing(requests_[i].rates)) {
+      requests_[i].cause =
+          causes_.find_cause(snapshot, i, static_cast<std::uint32_t>(snapshot.root_cause),
+                             CauseFinder::Harm::failed_requests);
     }
-    loads_[i].weights = nullptr;
+    requests_[i].weights = nullptr;
   }
 }
 
 namespace {
 
-/// Whether somebody is called or busy elsewhere, nobody has answered.
-std::uint32_t as_told(WorkState state) {
-  return static_cast<std::uint32_t>(state == WorkState::interrupted ? WorkState::unanswered
-                                                                    : state);
+/// Reports an interrupted job as unanswered: in both cases, no operator is working on it.
+std::uint32_t reported_phase(IncidentPhase state) {
+  return static_cast<std::uint32_t>(
+      state == IncidentPhase::interrupted ? IncidentPhase::awaiting_response : state);
 }
 
 }  // namespace
 
-/// Work on a group, such as a takeover by hand, ends an outage before the repair of what began it;
-/// else it ends with any repair of what the service needs, the first that is done.
-std::uint32_t awaited_work(const Model& model, const CompiledService& service, const Causes& causes,
-                           std::uint32_t cause, const Reading& reading) {
-  std::uint32_t repair = 0;
-  std::uint32_t other = 0;
-  const auto began_by = [&](const auto& is_such) {
+/// A task on a group, such as a manual failover, takes precedence, because it ends the outage
+/// before the repair does. Otherwise the outage waits for the repair that is furthest along.
+std::uint32_t awaited_crew_phase(const Model& model, const CompiledService& service,
+                                 const CauseFinder& causes, std::uint32_t cause,
+                                 const StateView& state) {
+  std::uint32_t repair_phase = 0;
+  std::uint32_t other_phase = 0;
+  const auto has_root = [&](const auto& predicate) {
     bool any = false;
-    causes.share_out(cause, [&](std::uint32_t slot, double) { any = any || is_such(slot); });
+    causes.for_each_root(cause, [&](std::uint32_t slot, double) { any = any || predicate(slot); });
     return any;
   };
-  // What began it is repaired by one, or is no failure mode: a script, a release.
-  bool for_crews = began_by([&](std::uint32_t slot) { return slot >= model.modes.size(); });
-  for (const CompiledService::Attended& each : service.attended) {
-    const std::uint32_t state = as_told(WorkState(reading.cell(each.state)));
-    if (state == 0) continue;
-    std::uint32_t& furthest = each.repair == kNone<ModeId> ? other : repair;
-    furthest = std::max(furthest, state);
-    for_crews = for_crews || began_by([&](std::uint32_t slot) {
-                  return slot == static_cast<std::uint32_t>(each.repair);
-                });
+  // Repairs count only if a crew repairs the root cause, or that cause is a script or release.
+  bool needs_crew = has_root([&](std::uint32_t slot) { return slot >= model.modes.size(); });
+  for (const CompiledService::CrewJobState& job : service.crew_jobs) {
+    const std::uint32_t phase = reported_phase(IncidentPhase(state.cell(job.phase)));
+    if (phase == 0) continue;
+    std::uint32_t& furthest = job.repaired_mode == kNone<ModeId> ? other_phase : repair_phase;
+    furthest = std::max(furthest, phase);
+    needs_crew = needs_crew || has_root([&](std::uint32_t slot) {
+                   return slot == static_cast<std::uint32_t>(job.repaired_mode);
+                 });
   }
-  return other != 0 ? other : for_crews ? repair : 0;
+  return other_phase != 0 ? other_phase : needs_crew ? repair_phase : 0;
 }
 
-void OutageObserver::look_at_work(const Moment& moment, std::size_t service) {
-  Watch& watch = watches_[service];
-  const std::uint32_t work =
-      awaited_work(model_, services_[service], causes_, watch.cause, moment.reading);
-  if (work == watch.work) return;
-  if (watch.work != 0) watch.by_work[watch.work] += moment.t_s - watch.work_since_s;
-  watch.work = work;
-  watch.work_since_s = moment.t_s;
+void OutageObserver::update_crew_phase(const Snapshot& snapshot, std::size_t service) {
+  OutageState& outage = outages_[service];
+  const std::uint32_t phase =
+      awaited_crew_phase(model_, services_[service], causes_, outage.cause, snapshot.state);
+  if (phase == outage.crew_phase) return;
+  if (outage.crew_phase != 0)
+    outage.downtime_by_crew_phase[outage.crew_phase] += snapshot.time_s - outage.crew_phase_since_s;
+  outage.crew_phase = phase;
+  outage.crew_phase_since_s = snapshot.time_s;
 }
 
-void OutageObserver::look_at_cause(const Moment& moment, std::size_t service) {
-  Watch& watch = watches_[service];
-  const std::uint32_t cause = causes_.find(moment, service, watch.cause, Causes::Of::outage_so_far);
-  if (cause == watch.cause) return;
-  watch.by_cause[watch.cause] += moment.t_s - watch.cause_since_s;
-  watch.cause = cause;
-  watch.cause_since_s = moment.t_s;
+void OutageObserver::update_cause(const Snapshot& snapshot, std::size_t service) {
+  OutageState& outage = outages_[service];
+  const std::uint32_t cause =
+      causes_.find_cause(snapshot, service, outage.cause, CauseFinder::Harm::ongoing_outage);
+  if (cause == outage.cause) return;
+  outage.downtime_by_cause[outage.cause] += snapshot.time_s - outage.cause_since_s;
+  outage.cause = cause;
+  outage.cause_since_s = snapshot.time_s;
 }
 
-void OutageObserver::instant(const Moment& moment) {
-  for (const std::size_t service : down_now_) {
-    look_at_cause(moment, service);
-    watches_[service].kept.look(cuts_, service, moment, watches_[service].by_set);
-    look_at_work(moment, service);
+void OutageObserver::on_instant(const Snapshot& snapshot) {
+  for (const std::size_t service : down_services_) {
+    update_cause(snapshot, service);
+    outages_[service].cut_sets.update(cut_finder_, service, snapshot,
+                                      outages_[service].downtime_by_cut_set);
+    update_crew_phase(snapshot, service);
   }
 }
 
-double OutageObserver::decided_by_s() const {
-  double by_s = 0.0;
-  for (const auto& [service, since_s] : undecided_) {
-    by_s = std::max(by_s, since_s + objectives_[service].rto_s.value_or(0.0));
+double OutageObserver::rto_deadline_s() const {
+  double deadline_s = 0.0;
+  for (const auto& [service, since_s] : open_outages_) {
+    deadline_s = std::max(deadline_s, since_s + objectives_[service].rto_s.value_or(0.0));
   }
-  return by_s;
+  return deadline_s;
 }
 
-void OutageObserver::run_ends(const Moment& moment) {
-  if (counting_) close(moment);
-  // Still down when it should have been decided: longer than the objective.
-  for (const auto& [service, since_s] : undecided_) {
-    if (!too_long(service, moment.t_s - since_s)) continue;
-    too_slow_.insert(service);
-    slow_.miss_at(since_s);
+void OutageObserver::on_run_end(const Snapshot& snapshot) {
+  if (counting_) stop_counting(snapshot);
+  // An outage that is still open at its deadline has exceeded the RTO.
+  for (const auto& [service, since_s] : open_outages_) {
+    if (!exceeds_rto(service, snapshot.time_s - since_s)) continue;
+    services_over_rto_.insert(service);
+    rto_violations_.add_violation_at(since_s);
   }
-  summary_->missed_rto += too_slow_.empty() ? 0 : 1;
-  for (const std::size_t service : too_slow_) count_miss(service, Miss::rto);
-  if (!services_.empty()) slow_.tell(Objective::rto, summary_->services.front().figures);
+  summary_->missed_rto += services_over_rto_.empty() ? 0 : 1;
+  for (const std::size_t service : services_over_rto_) count_violation(service, Violation::rto);
+  if (!services_.empty())
+    rto_violations_.flush(Objective::rto, summary_->services.front().keyed_sums);
 }
 
-void OutageObserver::close_load(double t_s, std::uint32_t i) {
-  settle_load(t_s, i);
-  const Load& load = loads_[i];
+void OutageObserver::finish_requests(double t_s, std::uint32_t i) {
+  accumulate_requests(t_s, i);
+  const RequestState& requests = requests_[i];
   ServiceSummary& sums = summary_->services[i];
-  sums.offered += load.offered;
-  failed_requests_[i] = load.unserved;
-  sums.response.add(load.response_s, load.responded);
-  if (load.degraded_s > 0) sums.degraded.add(load.degraded_s, 0.0);
-  if (load.unserved > 0) sums.unserved.add(load.unserved, 0.0);
-  for (const auto& [cause, requests] : causes_.by_root_fault(load.unserved_by_cause)) {
-    sums.figures[kFailedByCause][cause].add(requests, load.unserved);
+  sums.offered_requests += requests.offered;
+  failed_requests_[i] = requests.failed;
+  sums.response_time.add(requests.response_sum_s, requests.responses);
+  if (requests.degraded_s > 0) sums.degraded_time.add(requests.degraded_s, 0.0);
+  if (requests.failed > 0) sums.failed_requests.add(requests.failed, 0.0);
+  for (const auto& [cause, failed] : causes_.by_root_fault(requests.failed_by_cause)) {
+    sums.keyed_sums[kFailedRequestsByCause][cause].add(failed, requests.failed);
   }
-  if (load.stale > 0) sums.stale.add(load.stale, 0.0);
-  if (load.saturated_s > 0) sums.saturated.add(load.saturated_s, load.saturated_down_s);
+  if (requests.stale > 0) sums.stale_responses.add(requests.stale, 0.0);
+  if (requests.saturated_s > 0)
+    sums.saturated_time.add(requests.saturated_s, requests.saturated_down_s);
 }
 
-/// Of a stretch of time what counts against the availability objective.
-double OutageObserver::counted_s(double from_s, double to_s) const {
-  return questions_.hours ? questions_.hours->counted_s(from_s, to_s) : to_s - from_s;
+/// Returns the time in [from_s, to_s] that counts against the availability objective.
+double OutageObserver::service_time_s(double from_s, double to_s) const {
+  return options_.service_hours ? options_.service_hours->service_time_s(from_s, to_s)
+                                : to_s - from_s;
 }
 
-/// Of a run that began to count at `opened_s_`.
-bool OutageObserver::keeps_to_objective(std::size_t service, double until_s) const {
-  const Watch& watch = watches_[service];
+/// True if the downtime from `start_s_` to `until_s` is within the service's objective.
+bool OutageObserver::meets_availability(std::size_t service, double until_s) const {
+  const OutageState& outage = outages_[service];
   const std::optional<double>& target = objectives_[service].availability;
-  const double down_s = questions_.hours ? watch.counted_s : watch.downtime_s;
-  return !target || down_s <= (1.0 - *target) * counted_s(opened_s_, until_s);
+  const double down_s =
+      options_.service_hours ? outage.service_hours_downtime_s : outage.downtime_s;
+  return !target || down_s <= (1.0 - *target) * service_time_s(start_s_, until_s);
 }
 
-bool OutageObserver::too_long(std::size_t service, double outage_s) const {
+bool OutageObserver::exceeds_rto(std::size_t service, double outage_s) const {
   const std::optional<double>& rto_s = objectives_[service].rto_s;
   return rto_s && outage_s > *rto_s;
 }
 
-void OutageObserver::count_miss(std::size_t service, Miss objective) {
-  if (!by_service_) return;
-  summary_->services[service].figures[kMissedRuns][static_cast<std::uint32_t>(objective)].add(1.0,
-                                                                                              0.0);
+void OutageObserver::count_violation(std::size_t service, Violation violation) {
+  if (!count_per_service_) return;
+  summary_->services[service].keyed_sums[kViolatingRuns][static_cast<std::uint32_t>(violation)].add(
+      1.0, 0.0);
 }
 
-void OutageObserver::judge_requests() {
+void OutageObserver::check_request_objectives() {
   bool any = false;
-  for (const std::uint32_t i : with_load_) {
-    const std::optional<double>& target = objectives_[i].requests;
-    if (!target || loads_[i].unserved <= (1.0 - *target) * loads_[i].offered) continue;
-    count_miss(i, Miss::requests);
+  for (const std::uint32_t i : services_with_load_) {
+    const std::optional<double>& target = objectives_[i].served_share;
+    if (!target || requests_[i].failed <= (1.0 - *target) * requests_[i].offered) continue;
+    count_violation(i, Violation::requests);
     any = true;
   }
-  if (any) count_miss(0, Miss::requests_of_any);
+  if (any) count_violation(0, Violation::requests_any_service);
 }
 
-/// Returns whether a service that was up long enough has failed more requests than its availability
-/// objective allows.
-bool OutageObserver::judge_availability_by_requests(double until_s) {
+/// Returns whether any service met its availability objective by time, but failed a larger share of
+/// requests than that objective allows.
+bool OutageObserver::check_availability_by_requests(double until_s) {
   bool any = false;
-  for (const std::uint32_t i : with_load_) {
-    const Load& load = loads_[i];
+  for (const std::uint32_t i : services_with_load_) {
+    const RequestState& requests = requests_[i];
     const std::optional<double>& target = objectives_[i].availability;
-    if (!target || !services_[i].counts_failed_requests || !(load.degraded_s > 0)) continue;
-    const double offered = questions_.hours ? load.offered_in_hours : load.offered;
-    const double failed = questions_.hours ? load.unserved_in_hours : load.unserved;
-    if (failed <= (1.0 - *target) * offered || !keeps_to_objective(i, until_s)) continue;
-    count_miss(i, Miss::only_by_requests);
+    if (!target || !services_[i].counts_failed_requests || !(requests.degraded_s > 0)) continue;
+    const double offered = options_.service_hours ? requests.offered_in_hours : requests.offered;
+    const double failed = options_.service_hours ? requests.failed_in_hours : requests.failed;
+    if (failed <= (1.0 - *target) * offered || !meets_availability(i, until_s)) continue;
+    count_violation(i, Violation::availability_by_requests);
     any = true;
   }
   return any;
 }
 
-/// Spreads an outage over the parts of the run in which it was.
-void OutageObserver::add_to_parts(Watch& watch, double until_s) const {
-  const std::size_t last = unavailable_.part_at(until_s);
-  if (watch.counted_by_part_s.size() <= last) watch.counted_by_part_s.resize(last + 1);
-  for (std::size_t part = unavailable_.part_at(watch.since_s); part <= last; ++part) {
-    const double from_s = std::max(watch.since_s, unavailable_.begin_s(part));
-    const double to_s = std::min(until_s, unavailable_.begin_s(part + 1));
-    if (to_s > from_s) watch.counted_by_part_s[part] += counted_s(from_s, to_s);
+/// Splits the current outage over the periods that it overlaps.
+void OutageObserver::add_downtime_to_periods(OutageState& outage, double until_s) const {
+  const std::size_t last = availability_violations_.period_at(until_s);
+  if (outage.downtime_by_period_s.size() <= last) outage.downtime_by_period_s.resize(last + 1);
+  for (std::size_t period = availability_violations_.period_at(outage.since_s); period <= last;
+       ++period) {
+    const double from_s = std::max(outage.since_s, availability_violations_.period_start_s(period));
+    const double to_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
+    if (to_s > from_s) outage.downtime_by_period_s[period] += service_time_s(from_s, to_s);
   }
 }
 
-void OutageObserver::judge_parts(std::size_t service, double until_s) {
-  const Watch& watch = watches_[service];
+void OutageObserver::check_periods(std::size_t service, double until_s) {
+  const OutageState& outage = outages_[service];
   const std::optional<double>& target = objectives_[service].availability;
   if (!target) return;
-  for (std::size_t part = 0; part < watch.counted_by_part_s.size(); ++part) {
-    const double end_s = std::min(until_s, unavailable_.begin_s(part + 1));
-    const double span_s = counted_s(unavailable_.begin_s(part), end_s);
-    if (watch.counted_by_part_s[part] > (1.0 - *target) * span_s) {
-      unavailable_.miss(part);
+  for (std::size_t period = 0; period < outage.downtime_by_period_s.size(); ++period) {
+    const double end_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
+    const double elapsed_s = service_time_s(availability_violations_.period_start_s(period), end_s);
+    if (outage.downtime_by_period_s[period] > (1.0 - *target) * elapsed_s) {
+      availability_violations_.add_violation(period);
     }
   }
 }
 
-void OutageObserver::add_blame(const Watch& watch, ServiceSummary& sums) const {
-  std::map<std::uint32_t, double> by_origin;
-  for (const auto& [cause, down_s] : causes_.by_root_fault(watch.by_cause)) {
+void OutageObserver::add_attribution(const OutageState& outage, ServiceSummary& sums) const {
+  std::map<std::uint32_t, double> by_category;
+  for (const auto& [cause, down_s] : causes_.by_root_fault(outage.downtime_by_cause)) {
     if (!(down_s > 0)) continue;
-    sums.by_cause[cause].add(down_s, watch.downtime_s);
-    by_origin[model_.origin_of(SlotId(cause))] += down_s;
+    sums.downtime_by_cause[cause].add(down_s, outage.downtime_s);
+    by_category[model_.cause_category_of(SlotId(cause))] += down_s;
   }
-  for (const auto& [origin, down_s] : by_origin) {
-    sums.figures[kDownByOrigin][origin].add(down_s, watch.downtime_s);
+  for (const auto& [category, down_s] : by_category) {
+    sums.keyed_sums[kDowntimeByCategory][category].add(down_s, outage.downtime_s);
   }
-  for (const auto& [work, down_s] : watch.by_work) {
-    if (down_s > 0) sums.figures[kDownByWork][work].add(down_s, watch.downtime_s);
+  for (const auto& [phase, down_s] : outage.downtime_by_crew_phase) {
+    if (down_s > 0) sums.keyed_sums[kDowntimeByCrewPhase][phase].add(down_s, outage.downtime_s);
   }
-  for (const auto& [set, down_s] : watch.by_set) {
-    if (down_s > 0) sums.by_set[set].add(down_s, watch.downtime_s);
+  for (const auto& [cut_set, down_s] : outage.downtime_by_cut_set) {
+    if (down_s > 0) sums.downtime_by_cut_set[cut_set].add(down_s, outage.downtime_s);
   }
 }
 
-void OutageObserver::close(const Moment& moment) {
+void OutageObserver::stop_counting(const Snapshot& snapshot) {
   counting_ = false;
-  const double horizon_s = moment.t_s - opened_s_;
-  RunsSummary& all = *summary_;
-  ++all.runs;
-  ++all.runs_by_group[run_ % Spans::kGroups];
-  all.observed_s += horizon_s;
-  bool available_enough = true;
-  for (const std::size_t i : down_now_) {
-    const Watch& watch = watches_[i];
-    if (objectives_[i].rto_s && watch.outage_counted && !too_long(i, moment.t_s - watch.since_s)) {
-      undecided_[i] = watch.since_s;
+  const double horizon_s = snapshot.time_s - start_s_;
+  RunsSummary& summary = *summary_;
+  ++summary.runs;
+  ++summary.runs_by_group[run_ % CensoredTimes::kRunGroups];
+  summary.observed_s += horizon_s;
+  bool availability_met = true;
+  for (const std::size_t i : down_services_) {
+    const OutageState& outage = outages_[i];
+    if (objectives_[i].rto_s && outage.outage_counted &&
+        !exceeds_rto(i, snapshot.time_s - outage.since_s)) {
+      open_outages_[i] = outage.since_s;
     }
-    comes_up(moment.t_s, i, true);
+    end_outage(snapshot.time_s, i, true);
   }
-  moment.control.attention -= static_cast<int>(down_now_.size());
-  down_now_.clear();
-  for (const std::uint32_t i : with_load_) close_load(moment.t_s, i);
-  count_miss(0, Miss::judged);
-  judge_requests();
-  std::ranges::fill(priced_down_s_, 0.0);
-  for (const std::uint32_t i : touched_) {
-    Watch& watch = watches_[i];
-    ServiceSummary& sums = all.services[i];
-    priced_down_s_[i] = services_[i].priced_hours ? watch.priced_s : watch.downtime_s;
-    if (watch.priced_s > 0) sums.figures[kPricedDowntime][0].add(watch.priced_s, 0.0);
-    const auto outages = static_cast<double>(watch.outages);
-    if (watch.outages > 0 && moment.t_s > watch.since_s) {
-      sums.between_s.add(run_, moment.t_s - watch.since_s, true);
+  snapshot.control.instant_subscribers -= static_cast<int>(down_services_.size());
+  down_services_.clear();
+  for (const std::uint32_t i : services_with_load_) finish_requests(snapshot.time_s, i);
+  count_violation(0, Violation::runs_checked);
+  check_request_objectives();
+  std::ranges::fill(priced_downtime_s_, 0.0);
+  for (const std::uint32_t i : dirty_services_) {
+    OutageState& outage = outages_[i];
+    ServiceSummary& sums = summary.services[i];
+    priced_downtime_s_[i] = services_[i].priced_hours ? outage.priced_down_s : outage.downtime_s;
+    if (outage.priced_down_s > 0)
+      sums.keyed_sums[kPricedDowntime][0].add(outage.priced_down_s, 0.0);
+    const auto outages = static_cast<double>(outage.outages);
+    if (outage.outages > 0 && snapshot.time_s > outage.since_s) {
+      sums.between_outages_s.add(run_, snapshot.time_s - outage.since_s, true);
     }
-    if (watch.downtime_s > 0 || watch.outages > 0) {
-      sums.down.add(watch.downtime_s, outages);
-      sums.downtime_s.add(watch.downtime_s);
-      sums.runs_with_downtime += watch.downtime_s > 0 ? 1 : 0;
+    if (outage.downtime_s > 0 || outage.outages > 0) {
+      sums.downtime.add(outage.downtime_s, outages);
+      sums.downtime_per_run_s.add(outage.downtime_s);
+      sums.runs_with_downtime += outage.downtime_s > 0 ? 1 : 0;
     }
-    if (watch.outages > 0) {
+    if (outage.outages > 0) {
       ++sums.runs_with_outage;
-      sums.counts.add(outages, outages);
-      ++sums.runs_by_outages[watch.outages];
-      sums.first_outage_s.add(run_, watch.first_s, false);
-      sums.first.add(watch.first_s, 1.0);
+      sums.outage_counts.add(outages, outages);
+      ++sums.runs_by_outage_count[outage.outages];
+      sums.first_outage_s.add(run_, outage.first_outage_s, false);
+      sums.first_outage_time.add(outage.first_outage_s, 1.0);
     }
-    for (std::size_t k = 0; k < watch.down_at.size(); ++k) {
-      sums.down_at[k] += watch.down_at[k] ? 1 : 0;
+    for (std::size_t k = 0; k < outage.was_down_at.size(); ++k) {
+      sums.runs_down_at[k] += outage.was_down_at[k] ? 1 : 0;
     }
-    add_blame(watch, sums);
-    if (services_[i].part_of) continue;  // objectives are for whole services
-    if (watch.counted_s > 0) {
-      sums.figures[std::string(kAvailabilityInServiceHours.key)][0].add(watch.counted_s, 0.0);
+    add_attribution(outage, sums);
+    if (services_[i].parent) continue;  // sub-services have no objectives
+    if (outage.service_hours_downtime_s > 0) {
+      sums.keyed_sums[std::string(kAvailabilityInServiceHours.key)][0].add(
+          outage.service_hours_downtime_s, 0.0);
     }
-    if (!keeps_to_objective(i, moment.t_s)) {
-      available_enough = false;
-      count_miss(i, Miss::availability);
+    if (!meets_availability(i, snapshot.time_s)) {
+      availability_met = false;
+      count_violation(i, Violation::availability);
     }
-    judge_parts(i, moment.t_s);
-    if (too_long(i, watch.longest_s)) too_slow_.insert(i);
+    check_periods(i, snapshot.time_s);
+    if (exceeds_rto(i, outage.longest_outage_s)) services_over_rto_.insert(i);
   }
-  all.missed_availability += available_enough ? 0 : 1;
-  if (judge_availability_by_requests(moment.t_s) && available_enough) {
-    const auto miss = static_cast<std::uint32_t>(Miss::only_by_requests_of_any);
-    all.services.front().figures[kMissedRuns][miss].add(1.0, 0.0);
+  summary.missed_availability += availability_met ? 0 : 1;
+  if (check_availability_by_requests(snapshot.time_s) && availability_met) {
+    const auto violation = static_cast<std::uint32_t>(Violation::availability_by_requests_any);
+    summary.services.front().keyed_sums[kViolatingRuns][violation].add(1.0, 0.0);
   }
-  if (!services_.empty()) unavailable_.tell(Objective::availability, all.services.front().figures);
-  if (questions_.each_run) add_outcomes(all);
+  if (!services_.empty())
+    availability_violations_.flush(Objective::availability, summary.services.front().keyed_sums);
+  if (options_.record_each_run) add_outcomes(summary);
 }
 
-void OutageObserver::add_outcomes(RunsSummary& all) const {
+void OutageObserver::add_outcomes(RunsSummary& summary) const {
   for (std::uint32_t i = 0; i < services_.size(); ++i) {
-    const Watch& watch = watches_[i];
-    if (services_[i].part_of) continue;
-    all.outcomes.push_back({run_, i, watch.downtime_s, watch.touched ? watch.outages : 0,
-                            watch.touched ? watch.longest_s : 0.0, loads_[i].unserved});
+    const OutageState& outage = outages_[i];
+    if (services_[i].parent) continue;
+    summary.outcomes.push_back({run_, i, outage.downtime_s, outage.is_dirty ? outage.outages : 0,
+                                outage.is_dirty ? outage.longest_outage_s : 0.0,
+                                requests_[i].failed});
   }
 }
 

@@ -1,4 +1,4 @@
-// Service hours: in which hours of the week outages count against an objective.
+// Service hours: the hours of the week in which outages count against the availability objective.
 #pragma once
 
 #include <memory>
@@ -9,22 +9,22 @@
 
 namespace nines {
 
-/// The keys of objectives that say so.
+/// Returns the declarations of the `service_hours` and `maintenance` keys of `objectives`.
 std::vector<Parameter> service_hours_keys();
 
-/// Whether downtime of a service costs nothing outside the service hours.
+/// True if the service's downtime costs nothing outside the service hours.
 bool is_priced_in_service_hours(const Settings& service);
 
 class ServiceHours {
  public:
-  /// None: the objectives do not say when outages count, so that they always do.
-  static std::shared_ptr<const ServiceHours> of(const Settings& objectives);
-  /// Of a stretch of a run, which begins on a Monday at 00:00, what counts.
-  double counted_s(double from_s, double to_s) const;
+  /// Returns null if all hours count: neither key is set, or together they would leave no time.
+  static std::shared_ptr<const ServiceHours> from_settings(const Settings& objectives);
+  /// Returns the service time within [from_s, to_s]. Time 0 is a Monday at 00:00.
+  double service_time_s(double from_s, double to_s) const;
 
  private:
-  double until(double t_s) const;
-  std::vector<double> before_;  ///< by minute of the week: what counts until then, in minutes
+  double service_time_until_s(double t_s) const;
+  std::vector<double> cumulative_minutes_;  ///< service minutes before each minute of the week
 };
 
 extern const Measure kAvailabilityInServiceHours;

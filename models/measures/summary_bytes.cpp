@@ -9,67 +9,67 @@
 namespace nines {
 namespace {
 
-/// Throws where this release does not know it.
+/// Throws if this release cannot read `layout`.
 void check_layout(std::uint64_t layout) {
-  if (layout < 1 || layout > kSummaryLayout) ByteReader::fail();
+  if (layout < 1 || layout > kSummaryLayout) ByteReader::throw_corrupt();
 }
 
-struct Writer {
-  ByteWriter& to;
-  std::uint64_t layout = kSummaryLayout;  ///< read by the `fields` of each record
-  void operator()(const std::uint64_t& value) const { to.count(value); }
-  void operator()(const std::uint32_t& value) const { to.count(value); }
-  void operator()(const double& value) const { to.number(value); }
-  void largest(double value) const { to.number(value); }
-  void operator()(const std::string& text) const { to.text(text); }
+struct SummaryWriter {
+  ByteWriter& out;
+  std::uint64_t layout = kSummaryLayout;  ///< read by each struct's `fields`
+  void operator()(const std::uint64_t& value) const { out.write_varint(value); }
+  void operator()(const std::uint32_t& value) const { out.write_varint(value); }
+  void operator()(const double& value) const { out.write_double(value); }
+  void maximum(double value) const { out.write_double(value); }
+  void operator()(const std::string& text) const { out.write_string(text); }
   void operator()(const PairSums& sums) const {
-    to.count(sums.added);
-    if (sums.added == 0) return;
-    for (const double each : {sums.x, sums.y, sums.xx, sums.yy, sums.xy, sums.largest_x}) {
-      to.number(each);
+    out.write_varint(sums.runs_added);
+    if (sums.runs_added == 0) return;
+    for (const double item : {sums.x, sums.y, sums.xx, sums.yy, sums.xy, sums.max_x}) {
+      out.write_double(item);
     }
   }
-  void operator()(const Sketch& sketch) const {
-    to.count(sketch.zeros());
-    const Sketch::Bins bins = sketch.bins();
-    to.count(bins.size());
+  void operator()(const QuantileSketch& sketch) const {
+    out.write_varint(sketch.zero_count());
+    const QuantileSketch::Bins bins = sketch.bins();
+    out.write_varint(bins.size());
     if (sketch.count() == 0) return;
-    to.number(sketch.largest());
-    std::int64_t last = 0;  // bins as steps from one to the next; the first may be negative
+    out.write_double(sketch.max_value());
+    std::int64_t previous = 0;  // bin numbers are delta-coded, with the sign in the lowest bit
     for (const auto& [number, bin] : bins) {
-      const std::int64_t step = number - last;
-      to.count(step >= 0 ? static_cast<std::uint64_t>(step) << 1U
-                         : (static_cast<std::uint64_t>(-step) << 1U) | 1U);
-      last = number;
-      to.count(bin.count << 1U | (bin.only > 0 ? 1U : 0U));
-      if (bin.only > 0) to.small_number(bin.only);
+      const std::int64_t delta = number - previous;
+      out.write_varint(delta >= 0 ? static_cast<std::uint64_t>(delta) << 1U
+                                  : (static_cast<std::uint64_t>(-delta) << 1U) | 1U);
+      previous = number;
+      out.write_varint(bin.count << 1U | (bin.sole_value > 0 ? 1U : 0U));
+      if (bin.sole_value > 0) out.write_float(bin.sole_value);
     }
   }
-  void operator()(const Spans& spans) const {
-    std::uint64_t some = 0;  // groups of runs that have any
-    for (std::size_t g = 0; g < spans.groups().size(); ++g) {
-      const Spans::Pair& pair = spans.groups()[g];
-      if (pair.whole.count() + pair.cut.count() > 0) some |= std::uint64_t{1} << g;
+  void operator()(const CensoredTimes& times) const {
+    std::uint64_t group_mask = 0;  // one bit for each non-empty group of runs
+    for (std::size_t g = 0; g < times.run_groups().size(); ++g) {
+      const CensoredTimes::RunGroup& pair = times.run_groups()[g];
+      if (pair.complete.count() + pair.censored.count() > 0) group_mask |= std::uint64_t{1} << g;
     }
-    to.count(some);
-    for (std::size_t g = 0; g < spans.groups().size(); ++g) {
-      if ((some >> g & 1U) == 0) continue;
-      (*this)(spans.groups()[g].whole);
-      (*this)(spans.groups()[g].cut);
+    out.write_varint(group_mask);
+    for (std::size_t g = 0; g < times.run_groups().size(); ++g) {
+      if ((group_mask >> g & 1U) == 0) continue;
+      (*this)(times.run_groups()[g].complete);
+      (*this)(times.run_groups()[g].censored);
     }
   }
   template <class T>
   void operator()(const std::vector<T>& list) const {
-    to.count(list.size());
-    for (const T& each : list) (*this)(each);
+    out.write_varint(list.size());
+    for (const T& item : list) (*this)(item);
   }
   template <std::size_t kSize, class T>
   void operator()(const std::array<T, kSize>& list) const {
-    for (const T& each : list) (*this)(each);
+    for (const T& item : list) (*this)(item);
   }
   template <class Key, class Value>
   void operator()(const std::map<Key, Value>& map) const {
-    to.count(map.size());
+    out.write_varint(map.size());
     for (const auto& [key, value] : map) {
       (*this)(key);
       (*this)(value);
@@ -81,65 +81,67 @@ struct Writer {
   }
 };
 
-struct Reader {
-  ByteReader& from;
+struct SummaryReader {
+  ByteReader& in;
   std::uint64_t layout = kSummaryLayout;
-  void operator()(std::uint64_t& value) const { value = from.count(); }
-  void operator()(std::uint32_t& value) const { value = static_cast<std::uint32_t>(from.count()); }
-  void operator()(double& value) const { value = from.number(); }
-  void largest(double& value) const { value = from.number(); }
-  void operator()(std::string& text) const { text = from.text(); }
+  void operator()(std::uint64_t& value) const { value = in.read_varint(); }
+  void operator()(std::uint32_t& value) const {
+    value = static_cast<std::uint32_t>(in.read_varint());
+  }
+  void operator()(double& value) const { value = in.read_double(); }
+  void maximum(double& value) const { value = in.read_double(); }
+  void operator()(std::string& text) const { text = in.read_string(); }
   void operator()(PairSums& sums) const {
-    sums.added = from.count();
-    if (sums.added == 0) return;
-    for (double* each : {&sums.x, &sums.y, &sums.xx, &sums.yy, &sums.xy, &sums.largest_x}) {
-      *each = from.number();
+    sums.runs_added = in.read_varint();
+    if (sums.runs_added == 0) return;
+    for (double* item : {&sums.x, &sums.y, &sums.xx, &sums.yy, &sums.xy, &sums.max_x}) {
+      *item = in.read_double();
     }
   }
-  void operator()(Sketch& sketch) const {
-    const std::uint64_t zeros = from.count();
-    const std::size_t size = from.size();
+  void operator()(QuantileSketch& sketch) const {
+    const std::uint64_t zeros = in.read_varint();
+    const std::size_t size = in.read_length();
     if (zeros == 0 && size == 0) return;
-    const double largest = from.number();
-    Sketch::Bins bins;
+    const double largest = in.read_double();
+    QuantileSketch::Bins bins;
     std::int64_t number = 0;
     for (std::size_t i = 0; i < size; ++i) {
-      const std::uint64_t step = from.count();
-      number += (step & 1U) != 0 ? -static_cast<std::int64_t>(step >> 1U)
-                                 : static_cast<std::int64_t>(step >> 1U);
-      Sketch::Bin bin{from.count(), 0.0F};
+      const std::uint64_t delta = in.read_varint();
+      number += (delta & 1U) != 0 ? -static_cast<std::int64_t>(delta >> 1U)
+                                  : static_cast<std::int64_t>(delta >> 1U);
+      QuantileSketch::Bin bin{in.read_varint(), 0.0F};
       if (layout > 1) {
         const bool has_value = (bin.count & 1U) != 0;
         bin.count >>= 1U;
-        if (has_value) bin.only = from.small_number();
+        if (has_value) bin.sole_value = in.read_float();
       }
       bins.emplace_back(static_cast<std::int32_t>(number), bin);
     }
-    sketch = Sketch(bins, zeros, largest);
+    sketch = QuantileSketch(bins, zeros, largest);
   }
-  void operator()(Spans& spans) const {
-    const std::uint64_t some = from.count();
-    if (some == 0) return;
-    std::vector<Spans::Pair> groups(Spans::kGroups);
+  void operator()(CensoredTimes& times) const {
+    const std::uint64_t group_mask = in.read_varint();
+    if (group_mask == 0) return;
+    std::vector<CensoredTimes::RunGroup> groups(CensoredTimes::kRunGroups);
     for (std::size_t g = 0; g < groups.size(); ++g) {
-      if ((some >> g & 1U) == 0) continue;
-      (*this)(groups[g].whole);
-      (*this)(groups[g].cut);
+      if ((group_mask >> g & 1U) == 0) continue;
+      (*this)(groups[g].complete);
+      (*this)(groups[g].censored);
     }
-    spans = Spans(std::move(groups));
+    times = CensoredTimes(std::move(groups));
   }
   template <class T>
   void operator()(std::vector<T>& list) const {
-    list.resize(from.size());
-    for (T& each : list) (*this)(each);
+    list.resize(in.read_length());
+    for (T& item : list) (*this)(item);
   }
   template <std::size_t kSize, class T>
   void operator()(std::array<T, kSize>& list) const {
-    for (T& each : list) (*this)(each);
+    for (T& item : list) (*this)(item);
   }
   template <class Key, class Value>
   void operator()(std::map<Key, Value>& map) const {
-    const std::size_t size = from.size();
+    const std::size_t size = in.read_length();
     for (std::size_t i = 0; i < size; ++i) {
       Key key{};
       (*this)(key);
@@ -152,9 +154,9 @@ struct Reader {
   }
 };
 
-struct Merger {
+struct SummaryMerger {
   std::uint64_t layout = kSummaryLayout;
-  void largest(double& into, double from) const { into = std::max(into, from); }
+  void maximum(double& into, double from) const { into = std::max(into, from); }
   template <class T>
   void operator()(T& into, const T& from) const {
     if constexpr (std::is_arithmetic_v<T>) {
@@ -175,50 +177,50 @@ struct Merger {
 }  // namespace
 
 void RunsSummary::merge(const RunsSummary& other) {
-  fields(Merger{}, *this, other);
+  fields(SummaryMerger{}, *this, other);
   outcomes.insert(outcomes.end(), other.outcomes.begin(), other.outcomes.end());
 }
 
-std::string to_bytes(const RunsSummary& summary) {
+std::string serialize_summary(const RunsSummary& summary) {
   ByteWriter bytes;
-  bytes.count(kSummaryLayout);
-  Writer{bytes}(summary);
-  return bytes.take();
+  bytes.write_varint(kSummaryLayout);
+  SummaryWriter{bytes}(summary);
+  return bytes.take_bytes();
 }
 
-RunsSummary from_bytes(std::string_view bytes) {
-  ByteReader from(bytes);
-  const std::uint64_t layout = from.count();
+RunsSummary deserialize_summary(std::string_view bytes) {
+  ByteReader in(bytes);
+  const std::uint64_t layout = in.read_varint();
   check_layout(layout);
   RunsSummary summary;
-  Reader{from, layout}(summary);
-  from.end();
+  SummaryReader{in, layout}(summary);
+  in.expect_end();
   return summary;
 }
 
-std::string LawsInUse::fresh(const RunsSummary& summary,
-                             const std::vector<CompiledService>& services) {
+std::string ResponseEncoder::encode_new(const RunsSummary& summary,
+                                        const std::vector<CompiledService>& services) {
   ByteWriter bytes;
   std::uint64_t count = 0;
   for (std::size_t s = 0; s < summary.services.size(); ++s) {
-    for (const auto& [number, weights] : summary.services[s].response_laws) {
-      if (!known_.emplace(s, number).second) continue;
+    for (const auto& [id, weights] : summary.services[s].response_distributions) {
+      if (!encoded_.emplace(s, id).second) continue;
       ++count;
-      bytes.count(s);
-      Writer{bytes}(services[s].book->law(number).content());
+      bytes.write_varint(s);
+      SummaryWriter{bytes}(services[s].responses->distribution(id).to_vector());
     }
   }
-  return count == 0 ? std::string() : bytes.take();
+  return count == 0 ? std::string() : bytes.take_bytes();
 }
 
-void add_laws(std::string_view bytes, const std::vector<CompiledService>& services) {
-  ByteReader from(bytes);
-  while (!from.at_end()) {
-    const std::uint64_t s = from.count();
-    if (s >= services.size() || !services[s].book) ByteReader::fail();
+void decode_responses(std::string_view bytes, const std::vector<CompiledService>& services) {
+  ByteReader in(bytes);
+  while (!in.at_end()) {
+    const std::uint64_t s = in.read_varint();
+    if (s >= services.size() || !services[s].responses) ByteReader::throw_corrupt();
     std::vector<double> content;
-    Reader{from}(content);
-    services[s].book->number_of(ResponseLaw::of(content));
+    SummaryReader{in}(content);
+    services[s].responses->intern(ResponseDistribution::from_vector(content));
   }
 }
 

@@ -1,4 +1,4 @@
-// Summaries as bytes: for stores, and on their way between processes.
+// Serialises run summaries, for result stores and for transfer between processes.
 #pragma once
 
 #include <cstdint>
@@ -12,25 +12,25 @@
 
 namespace nines {
 
-/// In layout 1, of the first release, bins of sketches had no values of their own; until 2 there
-/// were no figures by key.
+/// Version of the byte format. Version 1 had no exact values in the bins of sketches; versions 1
+/// and 2 had no `keyed_sums`.
 inline constexpr std::uint64_t kSummaryLayout = 3;
-/// All of a summary. Response laws are named by their numbers alone: see `LawsInUse`.
-std::string to_bytes(const RunsSummary& summary);
-/// The same summary. Throws std::runtime_error if the bytes are none of `to_bytes`.
-RunsSummary from_bytes(std::string_view bytes);
+/// Response-time distributions are written only as ids; `ResponseEncoder` writes their contents.
+std::string serialize_summary(const RunsSummary& summary);
+/// Throws std::runtime_error if `bytes` is not valid output of `serialize_summary`.
+RunsSummary deserialize_summary(std::string_view bytes);
 
-/// The response laws that summaries have named so far, so that each is told once.
-class LawsInUse {
+/// Serialises the response-time distributions that summaries refer to, each only once.
+class ResponseEncoder {
  public:
-  /// Those of a summary that none before it had, as bytes; empty: all are known.
-  std::string fresh(const RunsSummary& summary, const std::vector<CompiledService>& services);
+  /// Returns the distributions of `summary` that no earlier call encoded; empty if there are none.
+  std::string encode_new(const RunsSummary& summary, const std::vector<CompiledService>& services);
 
  private:
-  std::set<std::pair<std::size_t, double>> known_;  ///< service and number
+  std::set<std::pair<std::size_t, double>> encoded_;  ///< (service, distribution id)
 };
-/// Writes laws into the books of the services. Throws std::runtime_error if the bytes are none of
-/// `LawsInUse::fresh`.
-void add_laws(std::string_view bytes, const std::vector<CompiledService>& services);
+/// Adds the distributions in `bytes` to each service's `ResponseRegistry`. Throws
+/// std::runtime_error if `bytes` is not valid output of `encode_new`.
+void decode_responses(std::string_view bytes, const std::vector<CompiledService>& services);
 
 }  // namespace nines

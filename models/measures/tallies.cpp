@@ -5,283 +5,305 @@
 #include <limits>
 #include <numeric>
 
-#include "models/mechanisms/writes.hpp"
+#include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
 
 TallyObserver::TallyObserver(const Model& model, const std::deque<CompiledGroup>& groups,
                              const std::vector<CompiledService>& services,
-                             const Questions& questions)
+                             const MeasureOptions& options)
     : by_signal_(model.signals.size()),
-      by_measure_(model.measures.size()),
-      commits_of_(model.evaluations.size()),
-      buffers_of_(model.evaluations.size()),
-      sources_of_(model.evaluations.size()),
-      sources_of_signal_(model.signals.size()),
-      questions_(questions),
-      too_many_(questions.part_s),
-      too_far_(questions.part_s) {
+      by_measure_(model.measure_names.size()),
+      commits_by_evaluation_(model.evaluations.size()),
+      queues_by_evaluation_(model.evaluations.size()),
+      sources_by_evaluation_(model.evaluations.size()),
+      sources_by_signal_(model.signals.size()),
+      options_(options),
+      rpo_writes_violations_(options.period_s),
+      rpo_time_violations_(options.period_s) {
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    if (groups[g].copies) listen_to(*groups[g].copies, g);
-    if (groups[g].interrupted) listen_to(*groups[g].interrupted, g);
-    if (groups[g].buffer) listen_to(*groups[g].buffer, g);
-    if (groups[g].failovers.any()) listen_to(groups[g].failovers, g);
-    for (const auto& [measure, id] : groups[g].counted) {
-      by_measure_[index(id)] = {Said::What::counted, counted_.size(), 0};
-      counted_.push_back({g, measure});
+    if (groups[g].replication) subscribe(*groups[g].replication, g);
+    if (groups[g].in_flight) subscribe(*groups[g].in_flight, g);
+    if (groups[g].queue) subscribe(*groups[g].queue, g);
+    if (groups[g].failovers.any()) subscribe(groups[g].failovers, g);
+    for (const auto& [measure, id] : groups[g].extra_measures) {
+      by_measure_[index(id)] = {EventBinding::Event::extra_measure, extras_.size(), 0};
+      extras_.push_back({g, measure});
     }
   }
   for (std::size_t s = 0; s < services.size(); ++s) {
     std::vector<std::size_t> rows;
-    for (std::size_t row = 0; questions.rpo_writes && row < copies_.size(); ++row) {
-      if (copies_[row].compiled->counted() &&
-          std::ranges::binary_search(services[s].groups, copies_[row].number))
+    for (std::size_t row = 0; options.rpo_writes && row < write_tallies_.size(); ++row) {
+      if (write_tallies_[row].compiled->has_workload() &&
+          std::ranges::binary_search(services[s].groups, write_tallies_[row].group_index))
         rows.push_back(row);
     }
-    if (rows.size() > 1) used_together_.insert(std::move(rows));
+    if (rows.size() > 1) tallies_by_service_.insert(std::move(rows));
     if (!services[s].sessions) continue;
     const std::size_t row = sessions_.size();
-    by_measure_[index(services[s].sessions->lost)] = {Said::What::lost, row, 0};
-    by_signal_[index(services[s].sessions->open)] = {Said::What::open, row, 0};
-    opens_.push_back(services[s].sessions->open);
-    sessions_.push_back({.number = s});
+    by_measure_[index(services[s].sessions->lost_sessions)] = {EventBinding::Event::lost_sessions,
+                                                               row, 0};
+    by_signal_[index(services[s].sessions->can_start)] = {EventBinding::Event::sessions_open, row,
+                                                          0};
+    session_open_signals_.push_back(services[s].sessions->can_start);
+    sessions_.push_back({.service_index = s});
   }
 }
 
-void TallyObserver::listen_to(const CompiledGroup::Copies& compiled, std::size_t g) {
-  const std::size_t row = copies_.size();
-  Copies copies;
-  copies.number = g;
-  copies.compiled = &compiled;
-  for (const CompiledWrites& source : compiled.writes) {
+void TallyObserver::subscribe(const CompiledGroup::ReplicationMeasures& compiled, std::size_t g) {
+  const std::size_t row = write_tallies_.size();
+  WriteTally tally;
+  tally.group_index = g;
+  tally.compiled = &compiled;
+  for (const WriteSource& source : compiled.writes) {
     auto& rows = source.evaluation != kNone<EvaluationId>
-                     ? sources_of_[index(source.evaluation)]
-                     : sources_of_signal_[index(source.available)];
-    rows.emplace_back(row, copies.rates.size());
-    copies.rates.push_back(0.0);
-    copies.to_former.push_back(0.0);
+                     ? sources_by_evaluation_[index(source.evaluation)]
+                     : sources_by_signal_[index(source.available)];
+    rows.emplace_back(row, tally.rates_per_s.size());
+    tally.rates_per_s.push_back(0.0);
+    tally.old_primary_per_s.push_back(0.0);
   }
-  if (compiled.lost != kNone<MeasureId>) {
-    by_measure_[index(compiled.lost)] = {Said::What::lost_writes, row, 0};
+  if (compiled.lost_writes != kNone<MeasureId>) {
+    by_measure_[index(compiled.lost_writes)] = {EventBinding::Event::lost_writes, row, 0};
   }
   if (compiled.data_losses != kNone<MeasureId>) {
-    by_measure_[index(compiled.data_losses)] = {Said::What::data_loss, row, 0};
+    by_measure_[index(compiled.data_losses)] = {EventBinding::Event::data_loss, row, 0};
   }
-  copies_.push_back(std::move(copies));
+  write_tallies_.push_back(std::move(tally));
 }
 
-void TallyObserver::listen_to(const CompiledGroup::Interrupted& interrupted, std::size_t g) {
-  Commits commits;
-  commits.number = g;
-  for (const CompiledWrites& source : interrupted.writes) {
-    if (source.evaluation == kNone<EvaluationId>) continue;  // they take no time
-    commits_of_[index(source.evaluation)].emplace_back(commits_.size(), commits.sources.size());
+void TallyObserver::subscribe(const CompiledGroup::InFlightWrites& in_flight, std::size_t g) {
+  CommitTally commits;
+  commits.group_index = g;
+  for (const WriteSource& source : in_flight.writes) {
+    // Writes without a workload take no time.
+    if (source.evaluation == kNone<EvaluationId>) continue;
+    commits_by_evaluation_[index(source.evaluation)].emplace_back(commits_.size(),
+                                                                  commits.sources.size());
     commits.sources.push_back({source});
   }
   if (commits.sources.empty()) return;
-  by_measure_[index(interrupted.leader)] = {Said::What::leader_failed, commits_.size(), 0};
+  by_measure_[index(in_flight.leader_failures)] = {EventBinding::Event::leader_failed,
+                                                   commits_.size(), 0};
   commits_.push_back(std::move(commits));
 }
 
-void TallyObserver::listen_to(const CompiledGroup::Buffer& compiled, std::size_t g) {
-  for (const auto* sources : {&compiled.takes, &compiled.passes}) {
-    for (const CompiledWrites& source : *sources) {
-      std::vector<std::size_t>& rows = buffers_of_[index(source.evaluation)];
-      if (rows.empty() || rows.back() != buffers_.size()) rows.push_back(buffers_.size());
+void TallyObserver::subscribe(const CompiledGroup::QueueMeasures& compiled, std::size_t g) {
+  for (const auto* sources : {&compiled.inflow, &compiled.outflow}) {
+    for (const WriteSource& source : *sources) {
+      std::vector<std::size_t>& rows = queues_by_evaluation_[index(source.evaluation)];
+      if (rows.empty() || rows.back() != queues_.size()) rows.push_back(queues_.size());
     }
   }
-  Buffer buffer;
-  buffer.number = g;
-  buffer.compiled = &compiled;
-  buffers_.push_back(buffer);
+  QueueTally queue;
+  queue.group_index = g;
+  queue.compiled = &compiled;
+  queues_.push_back(queue);
 }
 
-void TallyObserver::listen_to(const CompiledGroup::Failovers& f, std::size_t g) {
-  using What = Said::What;
-  const std::size_t row = groups_.size();
-  const auto say = [&](MeasureId measure, What what, std::size_t item = 0) {
-    if (measure != kNone<MeasureId>) by_measure_[index(measure)] = {what, row, item};
+void TallyObserver::subscribe(const CompiledGroup::FailoverMeasures& measures, std::size_t g) {
+  using Event = EventBinding::Event;
+  const std::size_t row = failovers_.size();
+  const auto bind = [&](MeasureId measure, Event event, std::size_t item = 0) {
+    if (measure != kNone<MeasureId>) by_measure_[index(measure)] = {event, row, item};
   };
-  for (std::size_t w = 0; w < f.watched.size(); ++w) {
-    by_signal_[index(f.watched[w].unnoticed)] = {What::unnoticed, row, w};
-    say(f.watched[w].noticed, What::noticed, w);
+  for (std::size_t w = 0; w < measures.monitored.size(); ++w) {
+    by_signal_[index(measures.monitored[w].no_undetected_failure)] = {Event::undetected, row, w};
+    bind(measures.monitored[w].detections, Event::detected, w);
   }
-  say(f.begun, What::begun);
-  say(f.done, What::done);
-  say(f.failed, What::failed);
-  say(f.unfounded, What::unfounded);
-  say(f.returned, What::returned);
-  if (f.split != kNone<SignalId>) by_signal_[index(f.split)] = {What::split, row, 0};
-  splits_.push_back(f.split);
-  Group group;
-  group.number = g;
-  group.failed_since_s.assign(f.watched.size(), kNot);
-  groups_.push_back(std::move(group));
+  bind(measures.started, Event::started);
+  bind(measures.completed, Event::completed);
+  bind(measures.failed, Event::failed);
+  bind(measures.false_alarms, Event::false_alarm);
+  bind(measures.failbacks, Event::failback);
+  if (measures.no_split_brain != kNone<SignalId>)
+    by_signal_[index(measures.no_split_brain)] = {Event::split_brain, row, 0};
+  split_signals_.push_back(measures.no_split_brain);
+  FailoverTally group;
+  group.group_index = g;
+  group.failed_since_s.assign(measures.monitored.size(), kNoTime);
+  failovers_.push_back(std::move(group));
 }
 
-void TallyObserver::run_begins(const Moment& moment) {
+void TallyObserver::on_run_begin(const Snapshot& snapshot) {
   counting_ = false;
-  for (Group& group : groups_) {
-    std::fill(group.failed_since_s.begin(), group.failed_since_s.end(), kNot);
-    group.fault_s = group.noticed_s = kNot;
-    group.under_way.clear();
+  for (FailoverTally& group : failovers_) {
+    std::fill(group.failed_since_s.begin(), group.failed_since_s.end(), kNoTime);
+    group.fault_s = group.detected_s = kNoTime;
+    group.in_progress.clear();
   }
-  for (Commits& commits : commits_) {
-    for (Commits::Source& source : commits.sources) source = {source.of, 0.0, 0.0, moment.t_s};
+  for (CommitTally& commits : commits_) {
+    for (CommitTally::Source& source : commits.sources)
+      source = {source.writes, 0.0, 0.0, snapshot.time_s};
   }
-  for (Buffer& buffer : buffers_) {
-    buffer.level = buffer.slope = buffer.in = 0.0;
-    buffer.since_s = moment.t_s;
+  for (QueueTally& queue : queues_) {
+    queue.backlog = queue.slope_per_s = queue.inflow_per_s = 0.0;
+    queue.since_s = snapshot.time_s;
   }
-  for (Copies& copies : copies_) {
-    copies.written.begin(moment.t_s);
-    copies.splits.clear();
-    copies.at_s = kNot;
-    std::fill(copies.to_former.begin(), copies.to_former.end(), 0.0);
-    for (std::size_t i = 0; i < copies.rates.size(); ++i) {
-      const CompiledWrites& source = copies.compiled->writes[i];
+  for (WriteTally& tally : write_tallies_) {
+    tally.history.reset(snapshot.time_s);
+    tally.split_intervals.clear();
+    tally.current_loss_at_s = kNoTime;
+    std::fill(tally.old_primary_per_s.begin(), tally.old_primary_per_s.end(), 0.0);
+    for (std::size_t i = 0; i < tally.rates_per_s.size(); ++i) {
+      const WriteSource& source = tally.compiled->writes[i];
       const bool by_signal = source.evaluation == kNone<EvaluationId>;
-      copies.rates[i] = by_signal && moment.reading.value(source.available) ? 1.0 : 0.0;
+      tally.rates_per_s[i] = by_signal && snapshot.state.value(source.available) ? 1.0 : 0.0;
     }
-    write(copies, moment.t_s);
+    update_write_rates(tally, snapshot.time_s);
   }
 }
 
-// ---- What is written and lost ------------------------------------------------------------------
+// ---- Writes and their losses ----
 
-void TallyObserver::evaluated(const Moment& moment, EvaluationId id,
-                              std::span<const double> numbers) {
-  for (const auto& [row, number] : commits_of_[index(id)]) {
-    Commits::Source& source = commits_[row].sources[number];
-    if (moment.t_s > source.since_s) source.before = source.under_way;
-    source.since_s = moment.t_s;
+void TallyObserver::on_numbers_change(const Snapshot& snapshot, EvaluationId id,
+                                      std::span<const double> numbers) {
+  for (const auto& [row, source_index] : commits_by_evaluation_[index(id)]) {
+    CommitTally::Source& source = commits_[row].sources[source_index];
+    if (snapshot.time_s > source.since_s) source.previous_in_flight = source.in_flight;
+    source.since_s = snapshot.time_s;
     const double response_s =
-        numbers[source.of.number - ServiceNumbers::kServed + ServiceNumbers::kResponse];
-    // Without bound where a queue is saturated: nobody knows how many.
-    const double writes = numbers[source.of.number] * source.of.share;
-    source.under_way = std::isfinite(response_s) ? writes * response_s : 0.0;
+        numbers[source.writes.rate_number - ServiceNumbers::kServed + ServiceNumbers::kResponse];
+    // A saturated queue has an infinite response time, so the number in flight is unknown.
+    const double writes = numbers[source.writes.rate_number] * source.writes.write_share;
+    source.in_flight = std::isfinite(response_s) ? writes * response_s : 0.0;
   }
-  for (const std::size_t row : buffers_of_[index(id)]) {
-    Buffer& buffer = buffers_[row];
-    buffer.settle(moment.t_s);
-    buffer.slope = moment.reading.inflow(buffer.compiled->waiting);
-    buffer.in = written_per_s(moment.reading, buffer.compiled->takes);
+  for (const std::size_t row : queues_by_evaluation_[index(id)]) {
+    QueueTally& queue = queues_[row];
+    queue.advance(snapshot.time_s);
+    queue.slope_per_s = snapshot.state.inflow_per_s(queue.compiled->backlog);
+    queue.inflow_per_s = acknowledged_per_s(snapshot.state, queue.compiled->inflow);
   }
-  for (const auto& [row, source] : sources_of_[index(id)]) {
-    Copies& copies = copies_[row];
-    const CompiledWrites& from = copies.compiled->writes[source];
-    copies.to_former[source] = copies.compiled->promotes ? numbers[from.former] : 0.0;
-    copies.rates[source] = numbers[from.number];
-    write(copies, moment.t_s);
+  for (const auto& [row, source] : sources_by_evaluation_[index(id)]) {
+    WriteTally& tally = write_tallies_[row];
+    const WriteSource& writes = tally.compiled->writes[source];
+    tally.old_primary_per_s[source] =
+        tally.compiled->loses_split_writes ? numbers[writes.former_primary_number] : 0.0;
+    tally.rates_per_s[source] = numbers[writes.rate_number];
+    update_write_rates(tally, snapshot.time_s);
   }
 }
 
-/// On until now, but not below nothing.
-void TallyObserver::Buffer::settle(double t_s) {
-  const double span_s = t_s - since_s;
+/// Integrates the backlog up to `t_s`. The backlog never falls below 0.
+void TallyObserver::QueueTally::advance(double t_s) {
+  const double elapsed_s = t_s - since_s;
   since_s = t_s;
-  const double until_empty_s = slope < 0 ? std::min(span_s, level / -slope) : span_s;
-  const double then = std::max(0.0, level + slope * until_empty_s);
-  area += 0.5 * (level + then) * until_empty_s;
-  taken += in * span_s;
-  most = std::max({most, level, then});
-  level = slope < 0 && until_empty_s < span_s ? 0.0 : then;
+  const double until_empty_s =
+      slope_per_s < 0 ? std::min(elapsed_s, backlog / -slope_per_s) : elapsed_s;
+  const double new_backlog = std::max(0.0, backlog + slope_per_s * until_empty_s);
+  backlog_integral += 0.5 * (backlog + new_backlog) * until_empty_s;
+  accepted += inflow_per_s * elapsed_s;
+  max_backlog = std::max({max_backlog, backlog, new_backlog});
+  backlog = slope_per_s < 0 && until_empty_s < elapsed_s ? 0.0 : new_backlog;
 }
 
-TallyObserver::Copies* TallyObserver::copies_of(std::size_t group) {
-  const auto at = std::find_if(copies_.begin(), copies_.end(),
-                               [&](const Copies& copies) { return copies.number == group; });
-  return at == copies_.end() ? nullptr : &*at;
+TallyObserver::WriteTally* TallyObserver::find_write_tally(std::size_t group) {
+  const auto it = std::find_if(write_tallies_.begin(), write_tallies_.end(),
+                               [&](const WriteTally& tally) { return tally.group_index == group; });
+  return it == write_tallies_.end() ? nullptr : &*it;
 }
 
-/// From now on at the rates as they are.
-void TallyObserver::write(Copies& copies, double t_s) const {
-  copies.written.write(t_s, std::accumulate(copies.rates.begin(), copies.rates.end(), 0.0));
-  copies.written.doom(t_s, std::accumulate(copies.to_former.begin(), copies.to_former.end(), 0.0));
+/// Records the current write rates, which apply from `t_s` on.
+void TallyObserver::update_write_rates(WriteTally& tally, double t_s) const {
+  tally.history.set_rate(t_s,
+                         std::accumulate(tally.rates_per_s.begin(), tally.rates_per_s.end(), 0.0));
+  tally.history.set_split_rate(
+      t_s, std::accumulate(tally.old_primary_per_s.begin(), tally.old_primary_per_s.end(), 0.0));
 }
 
-/// What each incident has cost, and how far back it reached: from the oldest write that is lost to
-/// the end of the last loss.
-std::vector<TallyObserver::Copies::Loss> TallyObserver::incidents_of(const Copies& copies) {
-  std::vector<Copies::Loss> incidents;
+/// An incident's amount is the sum of its losses. Its recovery point spans from the oldest lost
+/// write to the last loss.
+std::vector<TallyObserver::WriteTally::Loss> TallyObserver::merge_incidents(
+    const WriteTally& tally) {
+  std::vector<WriteTally::Loss> incidents;
   std::size_t next = 0;
-  for (std::size_t i = 0; i < copies.each.size();) {
-    const Copies::Loss& first = copies.each[i];
-    while (next < copies.splits.size() && copies.splits[next].second < first.t_s) ++next;
-    const bool split = next < copies.splits.size() && copies.splits[next].first <= first.t_s;
+  for (std::size_t i = 0; i < tally.losses.size();) {
+    const WriteTally::Loss& first = tally.losses[i];
+    while (next < tally.split_intervals.size() && tally.split_intervals[next].second < first.t_s)
+      ++next;
+    const bool split =
+        next < tally.split_intervals.size() && tally.split_intervals[next].first <= first.t_s;
     double writes = first.amount;
-    double reach_s = first.reach_s;
-    for (++i; split && i < copies.each.size() && copies.each[i].t_s <= copies.splits[next].second;
+    double recovery_point_s = first.recovery_point_s;
+    for (++i; split && i < tally.losses.size() &&
+              tally.losses[i].t_s <= tally.split_intervals[next].second;
          ++i) {
-      writes += copies.each[i].amount;
-      reach_s = std::max(
-          {reach_s, copies.each[i].reach_s, copies.each[i].t_s - first.t_s + first.reach_s});
+      writes += tally.losses[i].amount;
+      recovery_point_s = std::max({recovery_point_s, tally.losses[i].recovery_point_s,
+                                   tally.losses[i].t_s - first.t_s + first.recovery_point_s});
     }
-    incidents.push_back({first.t_s, writes, reach_s, first.origin});
+    incidents.push_back({first.t_s, writes, recovery_point_s, first.root_fault});
   }
   return incidents;
 }
 
-/// What is lost at one moment is one loss.
-void TallyObserver::count_loss(Copies& copies) {
-  if (copies.at_s == kNot) return;
-  const double reach_s = copies.written.reach_s(copies.at_once, copies.at_s);
-  copies.lost += copies.at_once;
-  copies.losses += 1.0;
-  copies.each.push_back({copies.at_s, copies.at_once, reach_s, copies.origin});
-  copies.writes.add(run_, copies.at_once, false);
-  copies.reach_s.add(run_, reach_s, false);
-  copies.reach_sum_s += reach_s;
-  copies.at_s = kNot;
+/// Records all writes lost at one instant as a single loss event.
+void TallyObserver::flush_current_loss(WriteTally& tally) {
+  if (tally.current_loss_at_s == kNoTime) return;
+  const double recovery_point_s =
+      tally.history.recovery_point_s(tally.current_loss, tally.current_loss_at_s);
+  tally.lost += tally.current_loss;
+  tally.loss_events += 1.0;
+  tally.losses.push_back(
+      {tally.current_loss_at_s, tally.current_loss, recovery_point_s, tally.origin});
+  tally.loss_sizes.add(run_, tally.current_loss, false);
+  tally.recovery_points_s.add(run_, recovery_point_s, false);
+  tally.recovery_point_sum_s += recovery_point_s;
+  tally.current_loss_at_s = kNoTime;
 }
 
-void TallyObserver::open(const Moment& moment, std::uint32_t run) {
+void TallyObserver::start_counting(const Snapshot& snapshot, std::uint32_t run) {
   counting_ = true;
   run_ = run;
-  too_many_.open(moment.t_s);
-  too_far_.open(moment.t_s);
-  for (std::size_t i = 0; i < groups_.size(); ++i) {
-    Group& g = groups_[i];
-    g.begun = g.done = g.failed = g.unfounded = g.returned = g.split_s = 0.0;
-    const bool split = splits_[i] != kNone<SignalId> && !moment.reading.value(splits_[i]);
-    g.split_since_s = split ? moment.t_s : kNot;
+  rpo_writes_violations_.start_run(snapshot.time_s);
+  rpo_time_violations_.start_run(snapshot.time_s);
+  for (std::size_t i = 0; i < failovers_.size(); ++i) {
+    FailoverTally& g = failovers_[i];
+    g.started = g.completed = g.failed = g.false_alarms = g.failbacks = g.split_s = 0.0;
+    const bool split =
+        split_signals_[i] != kNone<SignalId> && !snapshot.state.value(split_signals_[i]);
+    g.split_since_s = split ? snapshot.time_s : kNoTime;
   }
-  for (Buffer& buffer : buffers_) {
-    buffer.settle(moment.t_s);
-    buffer.area = buffer.taken = buffer.most = 0.0;
+  for (QueueTally& queue : queues_) {
+    queue.advance(snapshot.time_s);
+    queue.backlog_integral = queue.accepted = queue.max_backlog = 0.0;
   }
   for (std::size_t i = 0; i < sessions_.size(); ++i) {
-    Sessions& s = sessions_[i];
-    s = {.number = s.number, .open_since_s = moment.reading.value(opens_[i]) ? moment.t_s : kNot};
+    SessionTally& s = sessions_[i];
+    s = {
+        .service_index = s.service_index,
+        .open_since_s = snapshot.state.value(session_open_signals_[i]) ? snapshot.time_s : kNoTime};
   }
 }
 
-void TallyObserver::signal_changed(const Moment& moment, SignalId signal, bool value, SlotId) {
-  const Said said = by_signal_[index(signal)];
-  const double t_s = moment.t_s;
-  for (const auto& [row, source] : sources_of_signal_[index(signal)]) {
-    copies_[row].rates[source] = value ? 1.0 : 0.0;
-    write(copies_[row], t_s);
+void TallyObserver::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
+                                     SlotId) {
+  const EventBinding binding = by_signal_[index(signal)];
+  const double t_s = snapshot.time_s;
+  for (const auto& [row, source] : sources_by_signal_[index(signal)]) {
+    write_tallies_[row].rates_per_s[source] = value ? 1.0 : 0.0;
+    update_write_rates(write_tallies_[row], t_s);
   }
-  switch (said.what) {
-    case Said::What::unnoticed:
-      groups_[said.row].failed_since_s[said.item] = value ? kNot : t_s;
+  switch (binding.event) {
+    case EventBinding::Event::undetected:
+      failovers_[binding.row].failed_since_s[binding.monitored_index] = value ? kNoTime : t_s;
       break;
-    case Said::What::split: {
-      Group& g = groups_[said.row];
-      if (Copies* const copies = copies_of(g.number)) {
-        copies->written.forget_doomed(t_s);
-        if (!value) copies->splits.emplace_back(t_s, std::numeric_limits<double>::infinity());
-        if (value && !copies->splits.empty()) copies->splits.back().second = t_s;
+    case EventBinding::Event::split_brain: {
+      FailoverTally& g = failovers_[binding.row];
+      if (WriteTally* const tally = find_write_tally(g.group_index)) {
+        tally->history.reset_split_writes(t_s);
+        if (!value)
+          tally->split_intervals.emplace_back(t_s, std::numeric_limits<double>::infinity());
+        if (value && !tally->split_intervals.empty()) tally->split_intervals.back().second = t_s;
       }
-      if (counting_ && value && g.split_since_s != kNot) g.split_s += t_s - g.split_since_s;
-      g.split_since_s = value ? kNot : t_s;
+      if (counting_ && value && g.split_since_s != kNoTime) g.split_s += t_s - g.split_since_s;
+      g.split_since_s = value ? kNoTime : t_s;
       break;
     }
-    case Said::What::open: {
-      Sessions& s = sessions_[said.row];
-      if (counting_ && !value && s.open_since_s != kNot) s.open_s += t_s - s.open_since_s;
-      s.open_since_s = value ? t_s : kNot;
+    case EventBinding::Event::sessions_open: {
+      SessionTally& s = sessions_[binding.row];
+      if (counting_ && !value && s.open_since_s != kNoTime) s.open_s += t_s - s.open_since_s;
+      s.open_since_s = value ? t_s : kNoTime;
       break;
     }
     default:
@@ -289,224 +311,229 @@ void TallyObserver::signal_changed(const Moment& moment, SignalId signal, bool v
   }
 }
 
-void TallyObserver::lose_writes(Copies& copies, bool all, const Moment& moment, double amount) {
-  const double t_s = moment.t_s;
-  for (Buffer& buffer : buffers_) {
-    if (buffer.number != copies.number) continue;
-    buffer.settle(t_s);  // and all that waits is gone
-    buffer.level = 0.0;
+void TallyObserver::record_write_loss(WriteTally& tally, bool is_total, const Snapshot& snapshot,
+                                      double amount) {
+  const double t_s = snapshot.time_s;
+  for (QueueTally& queue : queues_) {
+    if (queue.group_index != tally.group_index) continue;
+    queue.advance(t_s);  // the whole backlog is lost
+    queue.backlog = 0.0;
   }
   if (!counting_ || !(amount > 0)) return;
-  if (all) {
-    copies.data_losses += 1.0;
-    if (copies.compiled->lost == kNone<MeasureId>) copies.wiped_at_s.push_back(t_s);
+  if (is_total) {
+    tally.data_losses += 1.0;
+    if (tally.compiled->lost_writes == kNone<MeasureId>) tally.total_losses_at_s.push_back(t_s);
     return;
   }
-  if (copies.at_s != t_s) count_loss(copies);
-  copies.at_once = copies.at_s == t_s ? copies.at_once + amount : amount;
-  copies.at_s = t_s;
-  copies.origin = moment.origin;
+  if (tally.current_loss_at_s != t_s) flush_current_loss(tally);
+  tally.current_loss = tally.current_loss_at_s == t_s ? tally.current_loss + amount : amount;
+  tally.current_loss_at_s = t_s;
+  tally.origin = snapshot.root_cause;
 }
 
-void TallyObserver::lose_sessions(Sessions& s, double t_s, double amount) const {
+void TallyObserver::record_session_loss(SessionTally& s, double t_s, double amount) const {
   if (!counting_ || !(amount > 0)) return;
-  // What is lost at one moment is one loss, on however many members it was.
-  s.losses += t_s == s.last_s ? 0 : 1;
-  s.at_once = t_s == s.last_s ? s.at_once + amount : amount;
-  s.last_s = t_s;
+  // Losses at the same instant are one event, however many members they affect.
+  s.loss_events += t_s == s.last_loss_s ? 0 : 1;
+  s.current_loss = t_s == s.last_loss_s ? s.current_loss + amount : amount;
+  s.last_loss_s = t_s;
   s.lost += amount;
-  s.largest = std::max(s.largest, s.at_once);
+  s.largest_loss = std::max(s.largest_loss, s.current_loss);
 }
 
-void TallyObserver::leader_failed(Commits& commits, double t_s) const {
-  for (const Commits::Source& source : commits.sources) {
-    const double under_way = t_s > source.since_s ? source.under_way : source.before;
-    commits.unknown += counting_ ? under_way : 0.0;
+void TallyObserver::record_leader_failure(CommitTally& commits, double t_s) const {
+  for (const CommitTally::Source& source : commits.sources) {
+    const double in_flight = t_s > source.since_s ? source.in_flight : source.previous_in_flight;
+    commits.unknown_commits += counting_ ? in_flight : 0.0;
   }
 }
 
-void TallyObserver::fail_over(Group& g, const Said& said, double t_s) {
-  const double one = counting_ ? 1.0 : 0.0;
-  switch (said.what) {
-    case Said::What::noticed: {
-      // One that is noticed in no time was never told as unnoticed.
-      double& since_s = g.failed_since_s[said.item];
-      g.fault_s = since_s == kNot ? t_s : since_s;
-      g.noticed_s = t_s;
-      since_s = kNot;
+void TallyObserver::record_failover_event(FailoverTally& g, const EventBinding& binding,
+                                          double t_s) {
+  const double increment = counting_ ? 1.0 : 0.0;
+  switch (binding.event) {
+    case EventBinding::Event::detected: {
+      // With instant detection, the failure was never signalled as undetected.
+      double& since_s = g.failed_since_s[binding.monitored_index];
+      g.fault_s = since_s == kNoTime ? t_s : since_s;
+      g.detected_s = t_s;
+      since_s = kNoTime;
       if (counting_) g.detection.add(run_, t_s - g.fault_s);
       break;
     }
-    case Said::What::begun:
-      // One that no notice has begun begins by itself.
-      g.under_way.push_back({g.noticed_s == t_s ? g.fault_s : t_s, t_s});
-      g.begun += one;
+    case EventBinding::Event::started:
+      // If no detection triggered the failover at this instant, its recovery time starts now.
+      g.in_progress.push_back({g.detected_s == t_s ? g.fault_s : t_s, t_s});
+      g.started += increment;
       break;
-    case Said::What::done:
-      if (g.under_way.empty()) break;
+    case EventBinding::Event::completed:
+      if (g.in_progress.empty()) break;
       if (counting_) {
-        g.done += 1.0;
-        g.takeover.add(run_, t_s - g.under_way.front().begun_s);
-        g.recovery.add(run_, t_s - g.under_way.front().fault_s);
+        g.completed += 1.0;
+        g.failover.add(run_, t_s - g.in_progress.front().started_s);
+        g.recovery.add(run_, t_s - g.in_progress.front().fault_s);
       }
-      g.under_way.pop_front();
+      g.in_progress.pop_front();
       break;
-    case Said::What::failed:
-      g.failed += one;
-      if (!g.under_way.empty()) g.under_way.pop_back();
+    case EventBinding::Event::failed:
+      g.failed += increment;
+      if (!g.in_progress.empty()) g.in_progress.pop_back();
       break;
-    case Said::What::unfounded:
-      g.unfounded += one;
+    case EventBinding::Event::false_alarm:
+      g.false_alarms += increment;
       break;
-    case Said::What::returned:
-      g.returned += one;
+    case EventBinding::Event::failback:
+      g.failbacks += increment;
       break;
     default:
       break;
   }
 }
 
-void TallyObserver::earned(const Moment& moment, MeasureId measure, double amount) {
-  const Said said = by_measure_[index(measure)];
-  switch (said.what) {
-    case Said::What::nothing:
+void TallyObserver::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
+  const EventBinding binding = by_measure_[index(measure)];
+  switch (binding.event) {
+    case EventBinding::Event::none:
       return;
-    case Said::What::counted:
-      counted_[said.row].sum += counting_ ? amount : 0.0;
+    case EventBinding::Event::extra_measure:
+      extras_[binding.row].sum += counting_ ? amount : 0.0;
       return;
-    case Said::What::leader_failed:
-      return leader_failed(commits_[said.row], moment.t_s);
-    case Said::What::lost_writes:
-    case Said::What::data_loss:
-      return lose_writes(copies_[said.row], said.what == Said::What::data_loss, moment, amount);
-    case Said::What::lost:
-      return lose_sessions(sessions_[said.row], moment.t_s, amount);
+    case EventBinding::Event::leader_failed:
+      return record_leader_failure(commits_[binding.row], snapshot.time_s);
+    case EventBinding::Event::lost_writes:
+    case EventBinding::Event::data_loss:
+      return record_write_loss(write_tallies_[binding.row],
+                               binding.event == EventBinding::Event::data_loss, snapshot, amount);
+    case EventBinding::Event::lost_sessions:
+      return record_session_loss(sessions_[binding.row], snapshot.time_s, amount);
     default:
-      return fail_over(groups_[said.row], said, moment.t_s);
+      return record_failover_event(failovers_[binding.row], binding, snapshot.time_s);
   }
 }
 
 namespace {
 
-void add_if_any(PairSums& sums, double x) {
+void add_nonzero(PairSums& sums, double x) {
   if (x > 0) sums.add(x, 0.0);
 }
 
 }  // namespace
 
-void TallyObserver::close_failovers(double t_s, RunsSummary& summary) {
-  const auto move = [](Delays& delays, Spans& spans, PairSums& sums) {
+void TallyObserver::finish_failovers(double t_s, RunsSummary& summary) {
+  const auto flush = [](DelayStats& delays, CensoredTimes& times, PairSums& sums) {
     if (delays.count > 0) {
-      spans.merge(delays.spans_s);
+      times.merge(delays.delays_s);
       sums.add(delays.sum_s, delays.count);
     }
     delays = {};
   };
-  for (Group& g : groups_) {
-    if (g.split_since_s != kNot) g.split_s += t_s - g.split_since_s;
-    GroupSummary& sums = summary.groups[g.number];
-    add_if_any(sums.begun, g.begun);
-    add_if_any(sums.done, g.done);
-    add_if_any(sums.failed, g.failed);
-    add_if_any(sums.unfounded, g.unfounded);
-    add_if_any(sums.returned, g.returned);
-    add_if_any(sums.split_s, g.split_s);
-    move(g.detection, sums.detection_s, sums.detection);
-    move(g.takeover, sums.takeover_s, sums.takeover);
-    move(g.recovery, sums.recovery_s, sums.recovery);
+  for (FailoverTally& g : failovers_) {
+    if (g.split_since_s != kNoTime) g.split_s += t_s - g.split_since_s;
+    GroupSummary& sums = summary.groups[g.group_index];
+    add_nonzero(sums.started, g.started);
+    add_nonzero(sums.completed, g.completed);
+    add_nonzero(sums.failed, g.failed);
+    add_nonzero(sums.false_alarms, g.false_alarms);
+    add_nonzero(sums.failbacks, g.failbacks);
+    add_nonzero(sums.split_brain_s, g.split_s);
+    flush(g.detection, sums.detection_s, sums.detection);
+    flush(g.failover, sums.failover_s, sums.failover);
+    flush(g.recovery, sums.recovery_s, sums.recovery);
   }
 }
 
-void TallyObserver::close_copies(double t_s, RunsSummary& summary) {
-  // What is lost when two become one again is lost at the horizon, too.
-  for (const Group& g : groups_) {
-    Copies* const copies = g.split_since_s != kNot ? copies_of(g.number) : nullptr;
-    if (copies == nullptr) continue;
-    const double doomed = copies->written.doomed(t_s);
-    if (!(doomed > 0)) continue;
-    count_loss(*copies);
-    copies->at_once = doomed;
-    copies->at_s = t_s;
+void TallyObserver::finish_write_losses(double t_s, RunsSummary& summary) {
+  // Writes that would be lost when a split brain ends also count as lost at the horizon.
+  for (const FailoverTally& g : failovers_) {
+    WriteTally* const tally =
+        g.split_since_s != kNoTime ? find_write_tally(g.group_index) : nullptr;
+    if (tally == nullptr) continue;
+    const double split_writes = tally->history.split_writes(t_s);
+    if (!(split_writes > 0)) continue;
+    flush_current_loss(*tally);
+    tally->current_loss = split_writes;
+    tally->current_loss_at_s = t_s;
   }
-  for (Copies& copies : copies_) count_loss(copies);
-  judge_recovery_point(summary);
+  for (WriteTally& tally : write_tallies_) flush_current_loss(tally);
+  check_rpo(summary);
   lost_writes_ = 0.0;
-  for (Copies& copies : copies_) {
-    GroupSummary& sums = summary.groups[copies.number];
-    if (copies.losses > 0) {
-      sums.lost_writes.add(copies.lost, copies.losses);
-      sums.losses.add(copies.losses, 0.0);
-      sums.lost_writes_of_a_run.add(copies.lost);
-      sums.loss_writes.merge(copies.writes);
-      sums.loss_reach_s.merge(copies.reach_s);
-      sums.loss_reach.add(copies.reach_sum_s, copies.losses);
+  for (WriteTally& tally : write_tallies_) {
+    GroupSummary& sums = summary.groups[tally.group_index];
+    if (tally.loss_events > 0) {
+      sums.lost_writes.add(tally.lost, tally.loss_events);
+      sums.write_loss_events.add(tally.loss_events, 0.0);
+      sums.lost_writes_per_run.add(tally.lost);
+      sums.loss_sizes.merge(tally.loss_sizes);
+      sums.recovery_points_s.merge(tally.recovery_points_s);
+      sums.recovery_point.add(tally.recovery_point_sum_s, tally.loss_events);
     }
-    if (copies.compiled->counted()) lost_writes_ += copies.lost;
-    add_if_any(sums.data_losses, copies.data_losses);
-    copies.lost = copies.losses = copies.data_losses = copies.reach_sum_s = 0.0;
-    copies.each.clear();
-    copies.wiped_at_s.clear();
-    copies.writes = copies.reach_s = {};
+    if (tally.compiled->has_workload()) lost_writes_ += tally.lost;
+    add_nonzero(sums.data_losses, tally.data_losses);
+    tally.lost = tally.loss_events = tally.data_losses = tally.recovery_point_sum_s = 0.0;
+    tally.losses.clear();
+    tally.total_losses_at_s.clear();
+    tally.loss_sizes = tally.recovery_points_s = {};
   }
 }
 
-void TallyObserver::judge_recovery_point(RunsSummary& summary) {
-  constexpr double kAll = std::numeric_limits<double>::infinity();
+void TallyObserver::check_rpo(RunsSummary& summary) {
+  constexpr double kUnlimited = std::numeric_limits<double>::infinity();
   bool within_writes = true;
   bool within_time = true;
-  const auto judge = [&](const WriteLoss& loss) {
-    if (loss.amount > questions_.rpo_writes.value_or(kAll)) {
+  const auto check = [&](const WriteLoss& loss) {
+    if (loss.amount > options_.rpo_writes.value_or(kUnlimited)) {
       within_writes = false;
-      too_many_.miss_at(loss.t_s);
+      rpo_writes_violations_.add_violation_at(loss.t_s);
     }
-    if (loss.reach_s > questions_.rpo_s.value_or(kAll)) {
+    if (loss.recovery_point_s > options_.rpo_s.value_or(kUnlimited)) {
       within_time = false;
-      too_far_.miss_at(loss.t_s);
+      rpo_time_violations_.add_violation_at(loss.t_s);
     }
   };
-  for (const Copies& copies : copies_) {
-    std::ranges::for_each(incidents_of(copies), judge);
-    for (const double t_s : copies.wiped_at_s) judge({t_s, kAll, kAll});
+  for (const WriteTally& tally : write_tallies_) {
+    std::ranges::for_each(merge_incidents(tally), check);
+    for (const double t_s : tally.total_losses_at_s) check({t_s, kUnlimited, kUnlimited});
   }
-  for (const std::vector<std::size_t>& rows : used_together_) {
+  for (const std::vector<std::size_t>& rows : tallies_by_service_) {
     std::vector<std::vector<WriteLoss>> by_group;
     for (const std::size_t row : rows) {
-      if (!copies_[row].each.empty()) by_group.push_back(incidents_of(copies_[row]));
+      if (!write_tallies_[row].losses.empty())
+        by_group.push_back(merge_incidents(write_tallies_[row]));
     }
-    if (by_group.size() > 1) std::ranges::for_each(incidents_across_groups(by_group), judge);
+    if (by_group.size() > 1) std::ranges::for_each(incidents_across_groups(by_group), check);
   }
   summary.missed_rpo_writes += within_writes ? 0 : 1;
   summary.missed_rpo_s += within_time ? 0 : 1;
   if (summary.services.empty()) return;
-  too_many_.tell(Objective::rpo_writes, summary.services.front().figures);
-  too_far_.tell(Objective::rpo_s, summary.services.front().figures);
+  rpo_writes_violations_.flush(Objective::rpo_writes, summary.services.front().keyed_sums);
+  rpo_time_violations_.flush(Objective::rpo_s, summary.services.front().keyed_sums);
 }
 
-void TallyObserver::close(const Moment& moment, RunsSummary& summary) {
+void TallyObserver::stop_counting(const Snapshot& snapshot, RunsSummary& summary) {
   counting_ = false;
-  close_failovers(moment.t_s, summary);
-  for (Commits& commits : commits_) {
-    add_if_any(summary.groups[commits.number].unknown, commits.unknown);
-    commits.unknown = 0.0;
+  finish_failovers(snapshot.time_s, summary);
+  for (CommitTally& commits : commits_) {
+    add_nonzero(summary.groups[commits.group_index].unknown_commits, commits.unknown_commits);
+    commits.unknown_commits = 0.0;
   }
-  for (Counted& counted : counted_) {
-    add_if_any(summary.groups[counted.number].figures[std::string(counted.measure->key)][0],
-               counted.sum);
-    counted.sum = 0.0;
+  for (ExtraTally& extra : extras_) {
+    add_nonzero(summary.groups[extra.group_index].keyed_sums[std::string(extra.measure->key)][0],
+                extra.sum);
+    extra.sum = 0.0;
   }
-  for (Buffer& buffer : buffers_) {
-    buffer.settle(moment.t_s);
-    GroupSummary& sums = summary.groups[buffer.number];
-    if (buffer.taken > 0) sums.waited.add(buffer.area, buffer.taken);
-    sums.most_waiting = std::max(sums.most_waiting, buffer.most);
-    buffer.area = buffer.taken = buffer.most = 0.0;
+  for (QueueTally& queue : queues_) {
+    queue.advance(snapshot.time_s);
+    GroupSummary& sums = summary.groups[queue.group_index];
+    if (queue.accepted > 0) sums.queue_wait.add(queue.backlog_integral, queue.accepted);
+    sums.max_backlog = std::max(sums.max_backlog, queue.max_backlog);
+    queue.backlog_integral = queue.accepted = queue.max_backlog = 0.0;
   }
-  close_copies(moment.t_s, summary);
-  for (Sessions& s : sessions_) {
-    if (s.open_since_s != kNot) s.open_s += moment.t_s - s.open_since_s;
-    ServiceSummary& sums = summary.services[s.number];
-    if (s.losses > 0) sums.lost_sessions.add(s.lost, static_cast<double>(s.losses));
-    sums.largest_loss_of_sessions = std::max(sums.largest_loss_of_sessions, s.largest);
+  finish_write_losses(snapshot.time_s, summary);
+  for (SessionTally& s : sessions_) {
+    if (s.open_since_s != kNoTime) s.open_s += snapshot.time_s - s.open_since_s;
+    ServiceSummary& sums = summary.services[s.service_index];
+    if (s.loss_events > 0) sums.lost_sessions.add(s.lost, static_cast<double>(s.loss_events));
+    sums.max_session_loss = std::max(sums.max_session_loss, s.largest_loss);
     sums.sessions_open_s += s.open_s;
   }
 }

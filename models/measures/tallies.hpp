@@ -1,4 +1,5 @@
-// What is counted of failovers, copies and sessions: how often, how long, how many.
+// Counts failovers, lost writes, queue backlogs and lost sessions: how often, how long and how
+// many.
 #pragma once
 
 #include <deque>
@@ -7,189 +8,190 @@
 
 #include "engine/statistics/observer.hpp"
 #include "models/measures/outages.hpp"
+#include "models/measures/write_history.hpp"
 #include "models/measures/write_losses.hpp"
-#include "models/measures/written.hpp"
 
 namespace nines {
 
-/// Watches the failovers and copies of all groups and the sessions of all services through many
-/// runs.
+/// Records the failovers, data losses and queues of all groups, and the sessions of all services.
 class TallyObserver final : public Observer {
  public:
   TallyObserver(const Model& model, const std::deque<CompiledGroup>& groups,
-                const std::vector<CompiledService>& services, const Questions& questions);
+                const std::vector<CompiledService>& services, const MeasureOptions& options);
 
-  /// Nothing is counted: there is no need to listen.
-  bool idle() const {
-    return groups_.empty() && copies_.empty() && sessions_.empty() && buffers_.empty() &&
-           commits_.empty() && counted_.empty();
+  /// True if the model has nothing to count, so the observer need not be attached.
+  bool is_idle() const {
+    return failovers_.empty() && write_tallies_.empty() && sessions_.empty() && queues_.empty() &&
+           commits_.empty() && extras_.empty();
   }
-  void open(const Moment& moment, std::uint32_t run);
-  /// Adds what was seen of the run to the summary.
-  void close(const Moment& moment, RunsSummary& summary);
-  /// Acknowledged writes that were lost in the run that was closed last.
+  void start_counting(const Snapshot& snapshot, std::uint32_t run);
+  /// Adds the totals of this run to `summary`.
+  void stop_counting(const Snapshot& snapshot, RunsSummary& summary);
+  /// Returns the acknowledged writes lost in the last finished run.
   double lost_writes() const { return lost_writes_; }
 
-  void run_begins(const Moment&) override;
-  void signal_changed(const Moment&, SignalId, bool value, SlotId origin) override;
-  void evaluated(const Moment&, EvaluationId, std::span<const double> numbers) override;
-  void earned(const Moment&, MeasureId, double amount) override;
+  void on_run_begin(const Snapshot&) override;
+  void on_signal_change(const Snapshot&, SignalId, bool value, SlotId origin) override;
+  void on_numbers_change(const Snapshot&, EvaluationId, std::span<const double> numbers) override;
+  void on_reward(const Snapshot&, MeasureId, double amount) override;
 
  private:
-  static constexpr double kNot = -1.0;
-  /// A row for each thing that a signal or a measure says.
-  struct Said {
-    enum class What : std::uint8_t {
-      nothing,
-      unnoticed,
-      noticed,
-      begun,
-      done,
+  static constexpr double kNoTime = -1.0;
+  /// The event that a signal or a reward measure stands for, and the tally that records it.
+  struct EventBinding {
+    enum class Event : std::uint8_t {
+      none,
+      undetected,
+      detected,
+      started,
+      completed,
       failed,
-      unfounded,
-      returned,
-      split,
-      lost,
-      open,
+      false_alarm,
+      failback,
+      split_brain,
+      lost_sessions,
+      sessions_open,
       lost_writes,
       data_loss,
       leader_failed,
-      counted
+      extra_measure
     };
-    What what = What::nothing;
-    std::size_t row = 0;   ///< group or service, in the lists below
-    std::size_t item = 0;  ///< which of the watched
+    Event event = Event::none;
+    std::size_t row = 0;              ///< index into the list of tallies for this kind of event
+    std::size_t monitored_index = 0;  ///< index into `FailoverMeasures::monitored`
   };
-  /// Times of one kind in this run.
-  struct Delays {
-    Spans spans_s;
+  /// The durations of one phase of failovers, such as detection, in this run.
+  struct DelayStats {
+    CensoredTimes delays_s;
     double sum_s = 0.0;
     double count = 0.0;
     void add(std::uint32_t run, double delay_s) {
-      spans_s.add(run, delay_s, false);
+      delays_s.add(run, delay_s, false);
       sum_s += delay_s;
       count += 1.0;
     }
   };
-  struct Group {
-    std::size_t number = 0;
-    std::vector<double> failed_since_s;  ///< by watched; kNot: it is well, or noticed
-    double fault_s = kNot;               ///< behind a notice of this moment
-    double noticed_s = kNot;
-    struct Takeover {
+  struct FailoverTally {
+    std::size_t group_index = 0;
+    std::vector<double> failed_since_s;  ///< by monitored member; kNoTime: healthy or detected
+    double fault_s = kNoTime;            ///< start of the failure that was detected last
+    double detected_s = kNoTime;
+    struct Failover {
       double fault_s;
-      double begun_s;
+      double started_s;
     };
-    std::deque<Takeover> under_way;  ///< told apart only by their order
-    double split_since_s = kNot;
-    double begun = 0.0, done = 0.0, failed = 0.0, unfounded = 0.0, returned = 0.0, split_s = 0.0;
-    Delays detection, takeover, recovery;
+    std::deque<Failover> in_progress;  ///< matched to their outcomes by order alone
+    double split_since_s = kNoTime;
+    double started = 0.0, completed = 0.0, failed = 0.0, false_alarms = 0.0, failbacks = 0.0,
+           split_s = 0.0;
+    DelayStats detection, failover, recovery;
   };
-  struct Sessions {
-    std::size_t number = 0;
-    double open_since_s = kNot;
+  struct SessionTally {
+    std::size_t service_index = 0;
+    double open_since_s = kNoTime;
     double open_s = 0.0;
     double lost = 0.0;
-    double largest = 0.0;
-    double last_s = kNot;  ///< when the last loss was
-    double at_once = 0.0;  ///< lost at that moment
-    std::uint64_t losses = 0;
+    double largest_loss = 0.0;
+    double last_loss_s = kNoTime;  ///< time of the most recent loss
+    double current_loss = 0.0;     ///< sessions lost at `last_loss_s`
+    std::uint64_t loss_events = 0;
   };
 
-  /// The data of a group: what was written, and what of it was lost.
-  struct Copies {
-    std::size_t number = 0;
-    const CompiledGroup::Copies* compiled = nullptr;
-    std::vector<double> rates;      ///< by source
-    std::vector<double> to_former;  ///< the same of former primaries beside a new one
-    WrittenOverTime written;
+  /// The acknowledged and the lost writes of one group.
+  struct WriteTally {
+    std::size_t group_index = 0;
+    const CompiledGroup::ReplicationMeasures* compiled = nullptr;
+    std::vector<double> rates_per_s;        ///< by write source
+    std::vector<double> old_primary_per_s;  ///< by source: reaches only former primaries
+    WriteHistory history;
     double lost = 0.0;
     double data_losses = 0.0;
-    double losses = 0.0;
-    double at_once = 0.0;           ///< the loss of this moment
-    double at_s = kNot;             ///< which moment; kNot: it is counted
-    SlotId origin = kNone<SlotId>;  ///< the fault at the root of that loss
+    double loss_events = 0.0;
+    double current_loss = 0.0;           ///< writes lost at `current_loss_at_s`
+    double current_loss_at_s = kNoTime;  ///< kNoTime: the loss has been flushed
+    SlotId origin = kNone<SlotId>;       ///< root fault of the current loss
     using Loss = WriteLoss;
-    std::vector<Loss> each;  ///< of the run
-    std::vector<double>
-        wiped_at_s;  ///< losses of all data of an array, whose writes are not followed
-    /// When two were active. What is lost at the beginning and at the end of that is one incident.
-    std::vector<std::pair<double, double>> splits;
-    Spans writes, reach_s;
-    double reach_sum_s = 0.0;
+    std::vector<Loss> losses;               ///< all losses of this run
+    std::vector<double> total_losses_at_s;  ///< for an array, whose writes are not tracked
+    /// Start and end of each split brain. All losses within one interval form a single incident.
+    std::vector<std::pair<double, double>> split_intervals;
+    CensoredTimes loss_sizes, recovery_points_s;
+    double recovery_point_sum_s = 0.0;
   };
-  /// What waits in a queue, followed as the fluid is.
-  struct Buffer {
-    std::size_t number = 0;
-    const CompiledGroup::Buffer* compiled = nullptr;
-    double level = 0.0;
-    double slope = 0.0;
-    double in = 0.0;       ///< acknowledged per second
-    double since_s = 0.0;  ///< so
-    double area = 0.0;     ///< of the level over time
-    double taken = 0.0;
-    double most = 0.0;
-    void settle(double t_s);
+  /// The backlog of a queue, tracked in step with its fluid.
+  struct QueueTally {
+    std::size_t group_index = 0;
+    const CompiledGroup::QueueMeasures* compiled = nullptr;
+    double backlog = 0.0;
+    double slope_per_s = 0.0;
+    double inflow_per_s = 0.0;      ///< acknowledged writes
+    double since_s = 0.0;           ///< time of the last update
+    double backlog_integral = 0.0;  ///< in writes times seconds
+    double accepted = 0.0;
+    double max_backlog = 0.0;
+    void advance(double t_s);
   };
-  /// Writes that are under way, for those whose primary or leader may fail.
-  struct Commits {
-    std::size_t number = 0;
+  /// The commits in flight at a primary or leader, whose outcome is unknown if it fails.
+  struct CommitTally {
+    std::size_t group_index = 0;
     struct Source {
-      CompiledWrites of;
-      double under_way = 0.0;  ///< rate times response time
-      double before = 0.0;     ///< the same until `since_s`
+      WriteSource writes;
+      double in_flight = 0.0;           ///< write rate times response time
+      double previous_in_flight = 0.0;  ///< the value before `since_s`
       double since_s = 0.0;
     };
     std::vector<Source> sources;
-    double unknown = 0.0;
+    double unknown_commits = 0.0;
   };
-  /// What a policy counts by itself.
-  struct Counted {
-    std::size_t number = 0;
+  /// The total of one of a group's `extra_measures`.
+  struct ExtraTally {
+    std::size_t group_index = 0;
     const Measure* measure = nullptr;
     double sum = 0.0;
   };
-  // What is told of the group of that number.
-  void listen_to(const CompiledGroup::Copies& copies, std::size_t group);
-  void listen_to(const CompiledGroup::Interrupted& interrupted, std::size_t group);
-  void listen_to(const CompiledGroup::Buffer& buffer, std::size_t group);
-  void listen_to(const CompiledGroup::Failovers& failovers, std::size_t group);
-  // What has been earned.
-  void lose_writes(Copies& copies, bool all, const Moment& moment, double amount);
-  void lose_sessions(Sessions& sessions, double t_s, double amount) const;
-  void leader_failed(Commits& commits, double t_s) const;
-  void fail_over(Group& group, const Said& said, double t_s);
-  void close_failovers(double t_s, RunsSummary& summary);
-  void close_copies(double t_s, RunsSummary& summary);
-  void judge_recovery_point(RunsSummary& summary);
-  void write(Copies& copies, double t_s) const;
-  void count_loss(Copies& copies);
-  Copies* copies_of(std::size_t group);
-  /// Each loss of a run; what is lost at the beginning and at the end of a split is one.
-  static std::vector<Copies::Loss> incidents_of(const Copies& copies);
+  // Each creates a tally for the group with that index, and binds its signals and measures.
+  void subscribe(const CompiledGroup::ReplicationMeasures& replication, std::size_t group);
+  void subscribe(const CompiledGroup::InFlightWrites& in_flight, std::size_t group);
+  void subscribe(const CompiledGroup::QueueMeasures& queue, std::size_t group);
+  void subscribe(const CompiledGroup::FailoverMeasures& failovers, std::size_t group);
+  // Handlers for rewards.
+  void record_write_loss(WriteTally& tally, bool is_total, const Snapshot& snapshot, double amount);
+  void record_session_loss(SessionTally& sessions, double t_s, double amount) const;
+  void record_leader_failure(CommitTally& commits, double t_s) const;
+  void record_failover_event(FailoverTally& group, const EventBinding& binding, double t_s);
+  void finish_failovers(double t_s, RunsSummary& summary);
+  void finish_write_losses(double t_s, RunsSummary& summary);
+  void check_rpo(RunsSummary& summary);
+  void update_write_rates(WriteTally& tally, double t_s) const;
+  void flush_current_loss(WriteTally& tally);
+  WriteTally* find_write_tally(std::size_t group);
+  /// Returns the losses of the run, with all losses of one split brain merged into one.
+  static std::vector<WriteTally::Loss> merge_incidents(const WriteTally& tally);
 
-  std::vector<Said> by_signal_;
-  std::vector<Said> by_measure_;
-  std::vector<Group> groups_;
-  std::vector<Copies> copies_;
-  /// Rows of `copies_` that one service uses, for each service that uses several.
-  std::set<std::vector<std::size_t>> used_together_;
-  std::vector<Commits> commits_;
-  std::vector<Counted> counted_;
-  std::vector<std::vector<std::pair<std::size_t, std::size_t>>> commits_of_;  ///< by evaluation
-  std::vector<Buffer> buffers_;
-  std::vector<std::vector<std::size_t>> buffers_of_;  ///< by evaluation: rows of `buffers_`
-  /// By evaluation: rows of `copies_` and which of their sources.
-  using Sources = std::vector<std::vector<std::pair<std::size_t, std::size_t>>>;
-  Sources sources_of_;
-  Sources sources_of_signal_;  ///< by signal, of services without a workload
-  Questions questions_;
-  std::vector<Sessions> sessions_;
-  std::vector<SignalId> opens_;   ///< by row of sessions_
-  std::vector<SignalId> splits_;  ///< by row of groups_; none
+  std::vector<EventBinding> by_signal_;
+  std::vector<EventBinding> by_measure_;
+  std::vector<FailoverTally> failovers_;
+  std::vector<WriteTally> write_tallies_;
+  /// For each service that uses several groups with write tallies: the indices of those tallies.
+  std::set<std::vector<std::size_t>> tallies_by_service_;
+  std::vector<CommitTally> commits_;
+  std::vector<ExtraTally> extras_;
+  /// (tally, source).
+  std::vector<std::vector<std::pair<std::size_t, std::size_t>>> commits_by_evaluation_;
+  std::vector<QueueTally> queues_;
+  std::vector<std::vector<std::size_t>> queues_by_evaluation_;  ///< indices into `queues_`
+  /// Lists of (index into `write_tallies_`, index of the write source).
+  using SourceIndex = std::vector<std::vector<std::pair<std::size_t, std::size_t>>>;
+  SourceIndex sources_by_evaluation_;
+  SourceIndex sources_by_signal_;  ///< for services without a workload
+  MeasureOptions options_;
+  std::vector<SessionTally> sessions_;
+  std::vector<SignalId> session_open_signals_;  ///< parallel to `sessions_`
+  std::vector<SignalId> split_signals_;         ///< parallel to `failovers_`; may hold kNone
   bool counting_ = false;
-  RunParts too_many_, too_far_;  ///< parts of the run with a loss beyond the objective
-  double lost_writes_ = 0.0;     ///< of the last run, where they are counted
+  /// Periods with a loss beyond the RPO.
+  PeriodViolations rpo_writes_violations_, rpo_time_violations_;
+  double lost_writes_ = 0.0;  ///< in the last run, by groups with a workload
   std::uint32_t run_ = 0;
 };
 

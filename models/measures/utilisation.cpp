@@ -1,89 +1,96 @@
-// Utilisation: how much of its capacity each member uses, at each moment and at the load of the
-// busiest hour.
+// Utilisation: the share of its capacity that each member uses, at the current load and at the load
+// of the busiest hour.
 #include <algorithm>
 #include <map>
 
-#include "engine/run/memo.hpp"
-#include "models/measures/close_look.hpp"
+#include "engine/run/evaluation_cache.hpp"
+#include "models/measures/state_measures.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostMembers = 100;  // told apart
-constexpr std::size_t kMostPatterns = 10'000;
+constexpr std::size_t kMaxListedMembers = 100;  // above this, only the maximum is reported
+constexpr std::size_t kMaxCachedPatterns = 10'000;
 
-class Utilisation final : public Look {
+class UtilisationProbe final : public StateProbe {
  public:
-  enum class When : unsigned char { now, busiest_hour };
-  Utilisation(const Model& model, const std::vector<CompiledService>& services, When when)
-      : model_(model), services_(services), when_(when) {}
+  enum class LoadBasis : unsigned char { current, busiest_hour };
+  UtilisationProbe(const Model& model, const std::vector<CompiledService>& services,
+                   LoadBasis basis)
+      : model_(model), services_(services), basis_(basis) {}
 
-  bool concerns(const CompiledService& service) const override {
-    if (!service.with_load) return false;
-    // Where members come with the load, those of now say nothing about another hour.
-    const bool scales = std::any_of(service.uses.begin(), service.uses.end(),
-                                    [](const auto& use) { return use.first->scaled.has_value(); });
-    if (when_ != When::now && scales) return false;
-    return when_ != When::busiest_hour || !service.serving->hours.empty();
+  bool applies_to(const CompiledService& service) const override {
+    if (!service.has_load) return false;
+    // With autoscaling, the current members say nothing about another hour.
+    const bool autoscales =
+        std::any_of(service.group_usages.begin(), service.group_usages.end(),
+                    [](const auto& usage) { return usage.first->autoscaling.has_value(); });
+    if (basis_ != LoadBasis::current && autoscales) return false;
+    return basis_ != LoadBasis::busiest_hour || !service.serving->peak_loads.empty();
   }
 
-  const Parts& at(std::size_t number, const Reading& reading) override {
-    const CompiledService& service = services_[number];
+  const ComponentValues& evaluate(std::size_t service_index, const StateView& state) override {
+    const CompiledService& service = services_[service_index];
     const Evaluation& evaluation = model_.evaluations[index(service.evaluation)];
-    std::pair state{number,
-                    pattern_of(evaluation, [&](SignalId input) { return reading.value(input); })};
-    const auto known = known_.find(state);
-    if (known != known_.end()) return known->second;
-    if (known_.size() == kMostPatterns) known_.clear();
-    return known_[state] = find(service, state.second);
+    std::pair key{service_index,
+                  input_pattern(evaluation, [&](SignalId input) { return state.value(input); })};
+    const auto it = cache_.find(key);
+    if (it != cache_.end()) return it->second;
+    if (cache_.size() == kMaxCachedPatterns) cache_.clear();
+    return cache_[key] = compute(service, key.second);
   }
 
  private:
-  Parts find(const CompiledService& service, const std::vector<std::uint64_t>& pattern) const {
-    const Serving& serving = *service.serving;
+  ComponentValues compute(const CompiledService& service,
+                          const std::vector<std::uint64_t>& pattern) const {
+    const ServingGraph& serving = *service.serving;
     std::vector<double> used;
-    if (when_ == When::now || serving.hours.empty()) used = serving.utilisation(pattern.data());
-    for (std::size_t h = 0; when_ != When::now && h < serving.hours.size(); ++h) {
-      const std::vector<double> then = serving.utilisation(pattern.data(), &serving.hours[h]);
-      used.resize(then.size(), -1.0);
-      for (std::size_t v = 0; v < then.size(); ++v) used[v] = std::max(used[v], then[v]);
+    if (basis_ == LoadBasis::current || serving.peak_loads.empty())
+      used = serving.utilisation(pattern.data());
+    for (std::size_t h = 0; basis_ != LoadBasis::current && h < serving.peak_loads.size(); ++h) {
+      const std::vector<double> in_hour =
+          serving.utilisation(pattern.data(), &serving.peak_loads[h]);
+      used.resize(in_hour.size(), -1.0);
+      for (std::size_t v = 0; v < in_hour.size(); ++v) used[v] = std::max(used[v], in_hour[v]);
     }
-    Parts parts{{kWhole, -1.0}};
+    ComponentValues values{{kWholeService, -1.0}};
     for (std::size_t v = 0; v < used.size(); ++v) {
       const CompiledComponent* const member = service.vertices[v];
       if (used[v] < 0 || member == nullptr) continue;
       const double share = std::min(1.0, used[v]);
-      parts.front().second = std::max(parts.front().second, share);
-      parts.emplace_back(static_cast<std::uint32_t>(member->id), share);
+      values.front().second = std::max(values.front().second, share);
+      values.emplace_back(static_cast<std::uint32_t>(member->id), share);
     }
-    if (parts.size() > kMostMembers) parts.resize(1);
-    return parts.front().second < 0 ? Parts{} : parts;  // nobody has a limit
+    if (values.size() > kMaxListedMembers) values.resize(1);
+    // Empty if no member has a capacity limit.
+    return values.front().second < 0 ? ComponentValues{} : values;
   }
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
-  When when_;
-  std::map<std::pair<std::size_t, std::vector<std::uint64_t>>, Parts> known_;
+  LoadBasis basis_;
+  std::map<std::pair<std::size_t, std::vector<std::uint64_t>>, ComponentValues> cache_;
 };
 
-LookedMeasure measure(const char* key, const char* help, Utilisation::When when) {
+StateMeasure make_utilisation_measure(const char* key, const char* help,
+                                      UtilisationProbe::LoadBasis basis) {
   return {{key, help, Measure::Kind::share},
-          [when](const Model& model, const std::vector<CompiledService>& services) {
-            return std::make_unique<Utilisation>(model, services, when);
+          [basis](const Model& model, const std::vector<CompiledService>& services) {
+            return std::make_unique<UtilisationProbe>(model, services, basis);
           }};
 }
 
 }  // namespace
 
-LookedMeasure utilisation() {
-  return measure("utilisation",
-                 "Share of its capacity that the busiest member uses, and each of them.",
-                 Utilisation::When::now);
+StateMeasure utilisation() {
+  return make_utilisation_measure(
+      "utilisation", "Share of its capacity that the busiest member uses, and each of them.",
+      UtilisationProbe::LoadBasis::current);
 }
-LookedMeasure utilisation_in_busiest_hour() {
-  return measure("utilisation_in_busiest_hour",
-                 "The same in the hour of the week with the highest load.",
-                 Utilisation::When::busiest_hour);
+StateMeasure utilisation_in_busiest_hour() {
+  return make_utilisation_measure("utilisation_in_busiest_hour",
+                                  "The same in the hour of the week with the highest load.",
+                                  UtilisationProbe::LoadBasis::busiest_hour);
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Losses of acknowledged writes, and which of them belong to one incident.
+// Losses of acknowledged writes, and their grouping into incidents.
 #pragma once
 
 #include <vector>
@@ -10,13 +10,13 @@ namespace nines {
 struct WriteLoss {
   double t_s = 0.0;
   double amount = 0.0;
-  double reach_s = 0.0;           ///< age of the oldest lost write
-  SlotId origin = kNone<SlotId>;  ///< the fault at the root of the loss
+  double recovery_point_s = 0.0;  ///< age of the oldest lost write
+  SlotId root_fault = kNone<SlotId>;
 };
 
-/// Adds up what one fault makes several groups lose, as when a host holds the primaries of many
-/// shards. Each group fails over or restores by itself, so losses of different groups count as one
-/// incident if they have the same origin and lie within a day.
+/// Sums the losses that one fault causes in several groups, as when a host holds the primaries of
+/// many shards. Each group fails over or restores independently, so losses of different groups
+/// count as one incident if they have the same root fault and lie within a day.
 std::vector<WriteLoss> incidents_across_groups(const std::vector<std::vector<WriteLoss>>& by_group);
 
 }  // namespace nines

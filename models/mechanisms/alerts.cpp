@@ -10,254 +10,271 @@
 namespace nines {
 namespace {
 
-/// Monitoring cannot see, or tell, while something that it needs is down.
-bool works(const Reading& r, const std::vector<SignalId>& needs) {
-  return std::ranges::all_of(needs, [&](SignalId need) { return r.value(need); });
+/// Returns true if all dependencies of the monitoring are up. Otherwise no alert is seen or sent.
+bool monitoring_is_up(const StateView& state, const std::vector<SignalId>& dependencies) {
+  return std::ranges::all_of(dependencies,
+                             [&](SignalId dependency) { return state.value(dependency); });
 }
 
-/// A rule for one target, as Prometheus evaluates it: samples are taken at fixed instants, and the
-/// rule is looked at, at others; it must hold each time for so long. If the next sample comes too
-/// late, there is none for a while, and the rule does not hold.
-class Rule final : public Reaction {
+/// A Prometheus alerting rule for one target. Scrapes and rule evaluations each follow a fixed
+/// schedule. The alert fires when the rule has held at every evaluation for the `for` duration. If
+/// a sample expires before the next one arrives, the rule stops holding.
+class AlertingRule final : public Reaction {
  public:
-  enum State { kQuiet = 0, kPending = 1, kFiring = 2 };
-  /// When a rule is looked at, and how long it must hold: alike for all that an alert watches.
-  struct Times {
-    LawId next_sample{};
-    LawId next_slow_sample{};
-    LawId first_good_sample{};  ///< after slow ones: one may be on its way
-    LawId sample_counts{};
-    LawId slow_sample_counts{};  ///< it bears the time at which it was begun
-    LawId next_evaluation{};
-    LawId holds{};
-    bool at_once = false;      ///< it need not hold
-    bool leaves_gaps = false;  ///< a sample no longer counts when the next one comes
+  enum RuleState { kInactive = 0, kPending = 1, kFiring = 2 };
+  /// The timing of scrapes and evaluations, shared by all targets of an alert.
+  struct RuleTimes {
+    DistributionId sample_delay{};
+    DistributionId slow_sample_delay{};
+    /// The delay until the first good sample after timeouts, when a scrape may be in flight.
+    DistributionId recovery_sample_delay{};
+    DistributionId sample_lifetime{};
+    /// `lookback` - `timeout`, because a sample bears the time at which its scrape began.
+    DistributionId slow_sample_lifetime{};
+    DistributionId evaluation_delay{};
+    DistributionId pending_time{};
+    bool fires_at_once = false;    ///< the pending time is 0
+    bool has_sample_gaps = false;  ///< a sample expires before the next scrape
   };
   struct Plan {
-    Watched of;
-    std::vector<SignalId> needs;
-    CellId bad{};    ///< what it watches for is the case, seen or not
-    CellId seen{};   ///< the last sample was bad, and still counts
-    CellId slow{};   ///< and took its time-out
-    CellId state{};  ///< a State
-    // In the order in which they fire at one instant.
-    TimerId sample{};
-    TimerId expires = kNone<TimerId>;  ///< a bad sample; none: the next one always comes in time
-    TimerId evaluate{};
-    TimerId held{};
-    Times times;
+    AlertCondition condition;
+    std::vector<SignalId> dependencies;
+    CellId condition_met{};     ///< the true condition, whether or not it was sampled
+    CellId last_sample_bad{};   ///< the last sample met the condition and has not expired
+    CellId last_sample_slow{};  ///< the last scrape ended in a timeout
+    CellId rule_state{};        ///< a `RuleState`
+    // The timers are listed in the order in which they fire when due at the same instant.
+    TimerId sample_timer{};
+    TimerId expiry_timer = kNone<TimerId>;  ///< expiry of a bad sample; kNone: no sample gaps
+    TimerId evaluation_timer{};
+    TimerId pending_timer{};
+    RuleTimes times;
   };
-  explicit Rule(Plan plan) : plan_(std::move(plan)) {}
+  explicit AlertingRule(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& context, Wake why) const override {
-    const bool bad = plan_.of.bad(context);
-    context.set(plan_.bad, bad ? 1 : 0);
-    if (!works(context, plan_.needs)) {
-      for (const TimerId timer : {plan_.sample, plan_.evaluate, plan_.held}) context.cancel(timer);
-      forget_sample(context);
-      context.set(plan_.seen, 0);
-      context.set(plan_.state, kQuiet);
+    const bool bad = plan_.condition.is_met(context);
+    context.set(plan_.condition_met, bad ? 1 : 0);
+    if (!monitoring_is_up(context, plan_.dependencies)) {
+      for (const TimerId timer : {plan_.sample_timer, plan_.evaluation_timer, plan_.pending_timer})
+        context.cancel(timer);
+      cancel_expiry(context);
+      context.set(plan_.last_sample_bad, 0);
+      context.set(plan_.rule_state, kInactive);
       return;
     }
-    if (why.is(plan_.sample)) {
-      const bool slow = bad && is_slow(context);
-      context.set(plan_.slow, slow ? 1 : 0);
-      sees(context, bad);
-      forget_sample(context);
-      if (bad && plan_.expires != kNone<TimerId>) {
-        context.start(plan_.expires,
-                      slow ? plan_.times.slow_sample_counts : plan_.times.sample_counts);
+    if (why.is(plan_.sample_timer)) {
+      const bool slow = bad && scrape_times_out(context);
+      context.set(plan_.last_sample_slow, slow ? 1 : 0);
+      record_sample(context, bad);
+      cancel_expiry(context);
+      if (bad && plan_.expiry_timer != kNone<TimerId>) {
+        context.start(plan_.expiry_timer,
+                      slow ? plan_.times.slow_sample_lifetime : plan_.times.sample_lifetime);
       }
-    } else if (plan_.expires != kNone<TimerId> && why.is(plan_.expires)) {
-      sees(context, false);
-    } else if (why.is(plan_.evaluate)) {
-      evaluate(context);
-    } else if (why.is(plan_.held)) {
-      context.set(plan_.state, kFiring);
+    } else if (plan_.expiry_timer != kNone<TimerId> && why.is(plan_.expiry_timer)) {
+      record_sample(context, false);
+    } else if (why.is(plan_.evaluation_timer)) {
+      evaluate_rule(context);
+    } else if (why.is(plan_.pending_timer)) {
+      context.set(plan_.rule_state, kFiring);
     }
-    take_samples(context, bad);
+    schedule_sample(context, bad);
   }
 
-  void declare(RandomSources& sources) const override {
-    // These follow the clock. They are random only under --memoryless.
-    const Times& times = plan_.times;
-    sources.add_durations("alert delay",
-                          std::array{times.next_sample, times.next_slow_sample,
-                                     times.first_good_sample, times.sample_counts,
-                                     times.slow_sample_counts, times.next_evaluation, times.holds});
+  void declare_randomness(RandomSources& sources) const override {
+    // These delays follow the clock. They are random only under `--memoryless`.
+    const RuleTimes& times = plan_.times;
+    sources.add_durations(
+        "alert delay",
+        std::array{times.sample_delay, times.slow_sample_delay, times.recovery_sample_delay,
+                   times.sample_lifetime, times.slow_sample_lifetime, times.evaluation_delay,
+                   times.pending_time});
   }
 
  private:
-  /// Nothing comes back: its host or its rack is gone, or it hangs.
-  bool is_slow(const Reading& r) const {
-    if (plan_.of.up == kNone<SignalId>) return false;
-    return r.value(plan_.of.up) ||
-           std::ranges::any_of(plan_.of.mute, [&](ModeId mode) { return r.failed(mode); });
+  /// Returns true if the target does not answer at all: its host or rack is down, or it hangs.
+  bool scrape_times_out(const StateView& state) const {
+    if (plan_.condition.up == kNone<SignalId>) return false;
+    return state.value(plan_.condition.up) ||
+           std::ranges::any_of(plan_.condition.timeout_modes,
+                               [&](ModeId mode) { return state.has_failed(mode); });
   }
 
-  void sees(Context& context, bool bad) const {
-    context.set(plan_.seen, bad ? 1 : 0);
-    const bool news = bad == (context.cell(plan_.state) == kQuiet);
-    if (news && !context.pending(plan_.evaluate)) {
-      context.start(plan_.evaluate, plan_.times.next_evaluation);
+  void record_sample(Context& context, bool bad) const {
+    context.set(plan_.last_sample_bad, bad ? 1 : 0);
+    const bool state_will_change = bad == (context.cell(plan_.rule_state) == kInactive);
+    if (state_will_change && !context.is_pending(plan_.evaluation_timer)) {
+      context.start(plan_.evaluation_timer, plan_.times.evaluation_delay);
     }
   }
-  void forget_sample(Context& context) const {
-    if (plan_.expires != kNone<TimerId>) context.cancel(plan_.expires);
+  void cancel_expiry(Context& context) const {
+    if (plan_.expiry_timer != kNone<TimerId>) context.cancel(plan_.expiry_timer);
   }
 
-  /// The next sample matters only if it says something else than the last.
-  void take_samples(Context& context, bool bad) const {
-    const bool differs = bad != (context.cell(plan_.seen) != 0);
+  /// Schedules the next scrape, but only if its result would differ from the last sample.
+  void schedule_sample(Context& context, bool bad) const {
+    const bool differs = bad != (context.cell(plan_.last_sample_bad) != 0);
     if (!differs) {
-      context.cancel(plan_.sample);
-    } else if (!context.pending(plan_.sample)) {
-      const bool slow = bad && is_slow(context);
-      const bool was_slow = !bad && context.cell(plan_.slow) != 0;
-      context.start(plan_.sample, slow       ? plan_.times.next_slow_sample
-                                  : was_slow ? plan_.times.first_good_sample
-                                             : plan_.times.next_sample);
+      context.cancel(plan_.sample_timer);
+    } else if (!context.is_pending(plan_.sample_timer)) {
+      const bool slow = bad && scrape_times_out(context);
+      const bool was_slow = !bad && context.cell(plan_.last_sample_slow) != 0;
+      context.start(plan_.sample_timer, slow       ? plan_.times.slow_sample_delay
+                                        : was_slow ? plan_.times.recovery_sample_delay
+                                                   : plan_.times.sample_delay);
     }
   }
 
-  void evaluate(Context& context) const {
-    const bool bad = context.cell(plan_.seen) != 0;
+  void evaluate_rule(Context& context) const {
+    const bool bad = context.cell(plan_.last_sample_bad) != 0;
     if (!bad) {
-      context.cancel(plan_.held);
-      context.set(plan_.state, kQuiet);
-    } else if (context.cell(plan_.state) == kQuiet) {
-      context.set(plan_.state, plan_.times.at_once ? kFiring : kPending);
-      if (!plan_.times.at_once) context.start(plan_.held, plan_.times.holds);
+      context.cancel(plan_.pending_timer);
+      context.set(plan_.rule_state, kInactive);
+    } else if (context.cell(plan_.rule_state) == kInactive) {
+      context.set(plan_.rule_state, plan_.times.fires_at_once ? kFiring : kPending);
+      if (!plan_.times.fires_at_once) context.start(plan_.pending_timer, plan_.times.pending_time);
     }
   }
 
   Plan plan_;
 };
 
-/// What is sent of the rules of one alert, as Alertmanager groups it.
-class Notices final : public Reaction {
+/// Groups the firing rules of one alert into notifications, as Alertmanager does.
+class AlertNotifier final : public Reaction {
  public:
-  enum Told { kNothing = 0, kIgnored = 1, kActedOn = 2 };
+  enum NotificationState { kNotSent = 0, kIgnored = 1, kAcknowledged = 2 };
   struct Plan {
-    struct Of {
-      CellId state{};  ///< of its rule
-      CellId told{};
+    struct RuleCells {
+      CellId rule_state{};
+      CellId notification{};
     };
-    std::vector<Of> rules;
-    std::vector<SignalId> needs;
-    TimerId first{};  ///< notice of a group; then one may come at each `next`
-    TimerId next{};
-    LawId wait{};
-    LawId interval{};
-    CellId since{};         ///< how many intervals ago something was sent
-    int repeats_after = 1;  ///< intervals; it matters only where notices are ignored
-    double ignored = 0.0;
-    CellId alarm = kNone<CellId>;
-    TimerId alarms = kNone<TimerId>;
-    LawId next_alarm = kNone<LawId>;
+    std::vector<RuleCells> rules;
+    std::vector<SignalId> dependencies;
+    TimerId group_wait_timer{};  ///< runs until the first notification of a group
+    TimerId group_interval_timer{};
+    DistributionId group_wait{};
+    DistributionId group_interval{};
+    CellId intervals_since_sent{};  ///< group intervals since the last notification
+    int repeat_intervals = 1;       ///< `repeat_interval` in group intervals; 1 if none is ignored
+    double ignore_probability = 0.0;
+    CellId false_alarm = kNone<CellId>;
+    TimerId false_alarm_timer = kNone<TimerId>;
+    DistributionId false_alarm_interval = kNone<DistributionId>;
   };
-  explicit Notices(Plan plan) : plan_(std::move(plan)) {}
+  explicit AlertNotifier(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& context, Wake why) const override {
-    if (why.by == Wake::By::begin || (why.by == Wake::By::timer && why.is(plan_.alarms))) {
-      if (why.by == Wake::By::timer && works(context, plan_.needs)) context.set(plan_.alarm, 1);
-      if (plan_.alarms != kNone<TimerId>) context.start(plan_.alarms, plan_.next_alarm);
+    if (why.by == Wake::By::begin ||
+        (why.by == Wake::By::timer && why.is(plan_.false_alarm_timer))) {
+      if (why.by == Wake::By::timer && monitoring_is_up(context, plan_.dependencies))
+        context.set(plan_.false_alarm, 1);
+      if (plan_.false_alarm_timer != kNone<TimerId>)
+        context.start(plan_.false_alarm_timer, plan_.false_alarm_interval);
       return;
     }
-    if (!works(context, plan_.needs)) {
-      context.cancel(plan_.first);
-      context.cancel(plan_.next);
-      for (const Plan::Of& rule : plan_.rules) context.set(rule.told, kNothing);
+    if (!monitoring_is_up(context, plan_.dependencies)) {
+      context.cancel(plan_.group_wait_timer);
+      context.cancel(plan_.group_interval_timer);
+      for (const Plan::RuleCells& rule : plan_.rules) context.set(rule.notification, kNotSent);
       return;
     }
-    for (const Plan::Of& rule : plan_.rules) {  // it fires anew: that is news
-      if (why.is(rule.state) && fires(context, rule)) context.set(rule.told, kNothing);
+    for (const Plan::RuleCells& rule : plan_.rules) {  // a rule that fires again is notified again
+      if (why.is(rule.rule_state) && is_firing(context, rule))
+        context.set(rule.notification, kNotSent);
     }
-    if (why.is(plan_.first) || why.is(plan_.next)) {
-      send(context);
-    } else if (!context.pending(plan_.first) && !context.pending(plan_.next) && any(context)) {
-      context.set(plan_.since, 0);
-      context.start(plan_.first, plan_.wait);
+    if (why.is(plan_.group_wait_timer) || why.is(plan_.group_interval_timer)) {
+      send_notification(context);
+    } else if (!context.is_pending(plan_.group_wait_timer) &&
+               !context.is_pending(plan_.group_interval_timer) && any_firing(context)) {
+      context.set(plan_.intervals_since_sent, 0);
+      context.start(plan_.group_wait_timer, plan_.group_wait);
     }
   }
 
-  void declare(RandomSources& sources) const override {
-    sources.add_durations("alert delay", std::array{plan_.wait, plan_.interval});
-    sources.add_chance({"ignored alert", plan_.ignored,
-                        std::vector(static_cast<std::size_t>(std::min(plan_.repeats_after, 1000)),
-                                    plan_.interval)});
-    if (plan_.alarms != kNone<TimerId>)
-      sources.triggers.push_back({plan_.alarms, plan_.next_alarm});
+  void declare_randomness(RandomSources& sources) const override {
+    sources.add_durations("alert delay", std::array{plan_.group_wait, plan_.group_interval});
+    sources.add_adverse_outcome(
+        {"ignored alert", plan_.ignore_probability,
+         std::vector(static_cast<std::size_t>(std::min(plan_.repeat_intervals, 1000)),
+                     plan_.group_interval)});
+    if (plan_.false_alarm_timer != kNone<TimerId>)
+      sources.triggers.push_back({plan_.false_alarm_timer, plan_.false_alarm_interval});
   }
 
  private:
-  static bool fires(const Reading& r, const Plan::Of& rule) {
-    return r.cell(rule.state) == Rule::kFiring;
+  static bool is_firing(const StateView& state, const Plan::RuleCells& rule) {
+    return state.cell(rule.rule_state) == AlertingRule::kFiring;
   }
-  bool any(const Reading& r) const {
-    return std::ranges::any_of(plan_.rules, [&](const Plan::Of& rule) { return fires(r, rule); });
+  bool any_firing(const StateView& state) const {
+    return std::ranges::any_of(plan_.rules,
+                               [&](const Plan::RuleCells& rule) { return is_firing(state, rule); });
   }
 
-  void send(Context& context) const {
-    const int since = std::min(context.cell(plan_.since) + 1, plan_.repeats_after);
-    bool news = since == plan_.repeats_after;
-    for (const Plan::Of& rule : plan_.rules) {
-      news = news || (fires(context, rule) && context.cell(rule.told) == kNothing);
+  void send_notification(Context& context) const {
+    const int intervals_since_sent =
+        std::min(context.cell(plan_.intervals_since_sent) + 1, plan_.repeat_intervals);
+    bool should_send = intervals_since_sent == plan_.repeat_intervals;
+    for (const Plan::RuleCells& rule : plan_.rules) {
+      should_send =
+          should_send || (is_firing(context, rule) && context.cell(rule.notification) == kNotSent);
     }
-    for (const Plan::Of& rule : plan_.rules) {
-      if (!fires(context, rule)) {
-        context.set(rule.told, kNothing);
-      } else if (news && context.cell(rule.told) != kActedOn) {
-        const std::array odds{plan_.ignored, 1.0 - plan_.ignored};
-        const bool acts = plan_.ignored == 0.0 || context.choose(odds) == 1;
-        context.set(rule.told, acts ? kActedOn : kIgnored);
+    for (const Plan::RuleCells& rule : plan_.rules) {
+      if (!is_firing(context, rule)) {
+        context.set(rule.notification, kNotSent);
+      } else if (should_send && context.cell(rule.notification) != kAcknowledged) {
+        const std::array weights{plan_.ignore_probability, 1.0 - plan_.ignore_probability};
+        const bool acknowledged = plan_.ignore_probability == 0.0 || context.choose(weights) == 1;
+        context.set(rule.notification, acknowledged ? kAcknowledged : kIgnored);
       }
     }
-    context.set(plan_.since, news ? 0 : since);
-    if (any(context)) context.start(plan_.next, plan_.interval);
+    context.set(plan_.intervals_since_sent, should_send ? 0 : intervals_since_sent);
+    if (any_firing(context)) context.start(plan_.group_interval_timer, plan_.group_interval);
   }
 
   Plan plan_;
 };
 
-/// Samples and evaluations come at fixed instants. Those of a rule are put in the middle between
-/// samples, where the wait from one to the other is what it is on average.
-double first_evaluation_s(double scrape_s, double evaluation_s) {
+/// Returns the offset of rule evaluations from scrapes. It places evaluations midway between
+/// scrapes, so that the wait from a scrape to the next evaluation has its average value.
+double evaluation_offset_s(double scrape_s, double evaluation_s) {
   const auto ms = [](double s) { return std::max(1LL, std::llround(s * 1000.0)); };
   return 0.5 * static_cast<double>(std::gcd(ms(scrape_s), ms(evaluation_s))) / 1000.0;
 }
 
 }  // namespace
 
-bool Watched::bad(const Reading& r) const {
-  if (lacks != kNone<CellId>) return r.cell(lacks) != 0;
-  if (well == kNone<SignalId>) return is_bad(r);
-  return !r.value(well) &&
-         std::ranges::all_of(expected, [&](SignalId each) { return r.value(each); });
+bool AlertCondition::is_met(const StateView& state) const {
+  if (missing_writes != kNone<CellId>) return state.cell(missing_writes) != 0;
+  if (is_healthy == kNone<SignalId>) return exceeds_threshold(state);
+  return !state.value(is_healthy) &&
+         std::ranges::all_of(expected_up, [&](SignalId signal) { return state.value(signal); });
 }
 
-std::shared_ptr<const Record> alert_record() {
-  const auto time = [](const char* key, const char* usual, const char* source, const char* help) {
-    return quantity(key, Dimension::duration, help).by_default(usual, source).above_zero();
+std::shared_ptr<const MapSchema> alert_schema() {
+  const auto duration_key = [](const char* key, const char* default_text, const char* source,
+                               const char* help) {
+    return quantity(key, Dimension::duration, help).by_default(default_text, source).above_zero();
   };
-  const auto share = [](const char* key, const char* help) {
+  const auto fraction_key = [](const char* key, const char* help) {
     return quantity(key, Dimension::fraction, help);
   };
-  static const auto record = std::make_shared<const Record>(Record{
+  static const auto schema = std::make_shared<const MapSchema>(MapSchema{
       "alert",
       "What monitoring watches, and whom it tells.",
       {names("watches", "component, group, domain or service",
              "Components, groups, domains or services that the alert watches. It fires while one "
              "is down.")
-           .needed(),
-       who("calls", "Name of the crew that is told, one of `crews`."),
+           .required(),
+       crew_name("calls", "Name of the crew that is told, one of `crews`."),
        quantity("latency_above", Dimension::duration,
                 "Mean time of a request above which the alert fires, in place of being down; of "
                 "services.")
            .above_zero(),
-       share("failing_above", "Share of failing requests above which it fires; of services."),
-       share("utilisation_above",
-             "Share of the capacity of its members above which it fires; of groups."),
+       fraction_key("failing_above",
+                    "Share of failing requests above which it fires; of services."),
+       fraction_key("utilisation_above",
+                    "Share of the capacity of its members above which it fires; of groups."),
        quantity("lag_above", Dimension::duration,
                 "How far a copy may be behind before it fires; of groups that store writes.")
            .above_zero(),
@@ -266,132 +283,143 @@ std::shared_ptr<const Record> alert_record() {
        names("needs", "component, group or domain",
              "Components, groups or domains without which no alert is seen or sent: monitoring is "
              "one more thing that can be down."),
-       share("ignored",
-             "Share of the notices on which nobody acts, ignored or silenced. The next one comes "
-             "after `repeat_interval`.")
+       fraction_key(
+           "ignored",
+           "Share of the notices on which nobody acts, ignored or silenced. The next one comes "
+           "after `repeat_interval`.")
            .by_default("0 %", "each is acted on"),
-       law_of_time("false_alarms",
+       random_time("false_alarms",
                    "Time from one notice without a cause to the next. A person who looks into a "
                    "false alarm is busy. Default: there are none."),
-       time("scrape", "1min", "Prometheus 3.14, scrape_interval",
-            "Time from one sample to the next."),
+       duration_key("scrape", "1min", "Prometheus 3.14, scrape_interval",
+                    "Time from one sample to the next."),
        quantity("timeout", Dimension::duration,
                 "Time after which a sample that does not come counts as a failure.")
            .by_default("10s", "Prometheus 3.14, scrape_timeout"),
-       time(
+       duration_key(
            "lookback", "5min", "Prometheus 3.14, query.lookback-delta",
            "Time for which a sample counts. If the next one comes later, the alert ends meanwhile, "
            "and `for` begins anew."),
-       time("evaluation", "1min", "Prometheus 3.14, evaluation_interval",
-            "Time from one look at the samples to the next."),
+       duration_key("evaluation", "1min", "Prometheus 3.14, evaluation_interval",
+                    "Time from one look at the samples to the next."),
        quantity("group_wait", Dimension::duration, "Time until the first notice is sent.")
            .by_default("30s", "Alertmanager 0.32, group_wait"),
-       time("group_interval", "5min", "Alertmanager 0.32, group_interval",
-            "Time from one notice to the next while some of those watched are down."),
-       time("repeat_interval", "4h", "Alertmanager 0.32, repeat_interval",
-            "Time after which the same notice is sent again.")}});
-  return record;
+       duration_key("group_interval", "5min", "Alertmanager 0.32, group_interval",
+                    "Time from one notice to the next while some of those watched are down."),
+       duration_key("repeat_interval", "4h", "Alertmanager 0.32, repeat_interval",
+                    "Time after which the same notice is sent again.")}});
+  return schema;
 }
 
 namespace {
 
-Rule::Times times_of(const Settings& alert, ModelBuilder& model) {
+AlertingRule::RuleTimes make_rule_times(const Settings& alert, ModelBuilder& model) {
   const double scrape_s = alert.number("scrape");
   const double timeout_s = std::min(alert.number("timeout"), 0.999 * scrape_s);
   const double lookback_s = alert.number("lookback");
   const double evaluation_s = alert.number("evaluation");
-  const double holds_s = holds_for_s(alert);
-  const LawPtr sample = until_next(scrape_s);
-  Rule::Times times;
-  times.next_sample = model.law(sample);
-  times.next_slow_sample = model.law(sum_of({sample, deterministic(timeout_s)}));
-  times.first_good_sample = model.law(until_next(scrape_s, 0.0, timeout_s));
-  times.sample_counts = model.law(deterministic(lookback_s));
-  times.slow_sample_counts = model.law(deterministic(std::max(0.0, lookback_s - timeout_s)));
-  times.next_evaluation =
-      model.law(until_next(evaluation_s, first_evaluation_s(scrape_s, evaluation_s)));
-  times.holds = model.law(deterministic(holds_s));
-  times.at_once = holds_s == 0.0;
-  times.leaves_gaps = leaves_gaps(alert);
+  const double pending_s = pending_duration_s(alert);
+  const DistributionPtr sample = until_next_window(scrape_s);
+  AlertingRule::RuleTimes times;
+  times.sample_delay = model.add_distribution(sample);
+  times.slow_sample_delay = model.add_distribution(sum_of({sample, deterministic(timeout_s)}));
+  times.recovery_sample_delay = model.add_distribution(until_next_window(scrape_s, 0.0, timeout_s));
+  times.sample_lifetime = model.add_distribution(deterministic(lookback_s));
+  times.slow_sample_lifetime =
+      model.add_distribution(deterministic(std::max(0.0, lookback_s - timeout_s)));
+  times.evaluation_delay = model.add_distribution(
+      until_next_window(evaluation_s, evaluation_offset_s(scrape_s, evaluation_s)));
+  times.pending_time = model.add_distribution(deterministic(pending_s));
+  times.fires_at_once = pending_s == 0.0;
+  times.has_sample_gaps = has_sample_gaps(alert);
   return times;
 }
 
-/// When notices are sent, and again.
-void set_times(Notices::Plan& notices, const std::string& name, const Settings& alert,
-               ModelBuilder& model) {
-  const std::string stream = "alert/" + name;
-  notices.first = model.timer(stream + "/notice", "the alert " + name + " is sent");
-  notices.next = model.timer(stream + "/next notice");
-  notices.wait = model.law(deterministic(alert.number("group_wait")));
-  notices.interval = model.law(deterministic(alert.number("group_interval")));
-  notices.ignored = alert.number("ignored");
-  if (notices.ignored > 0) {
+/// Sets the notifier's timers, delays and repeat interval from the alert's settings.
+void set_notifier_times(AlertNotifier::Plan& notifier, const std::string& name,
+                        const Settings& alert, ModelBuilder& model) {
+  const std::string prefix = "alert/" + name;
+  notifier.group_wait_timer = model.add_timer(prefix + "/notice", "the alert " + name + " is sent");
+  notifier.group_interval_timer = model.add_timer(prefix + "/next notice");
+  notifier.group_wait = model.add_distribution(deterministic(alert.number("group_wait")));
+  notifier.group_interval = model.add_distribution(deterministic(alert.number("group_interval")));
+  notifier.ignore_probability = alert.number("ignored");
+  if (notifier.ignore_probability > 0) {
     const double intervals = alert.number("repeat_interval") / alert.number("group_interval");
-    notices.repeats_after = std::max(1, static_cast<int>(std::ceil(intervals - 1e-9)));
+    notifier.repeat_intervals = std::max(1, static_cast<int>(std::ceil(intervals - 1e-9)));
   }
-  notices.since = model.cell({stream + "/since", 0, notices.repeats_after, 0});
+  notifier.intervals_since_sent =
+      model.add_cell({prefix + "/since", 0, notifier.repeat_intervals, 0});
 }
 
 }  // namespace
 
-double holds_for_s(const Settings& alert) {
+double pending_duration_s(const Settings& alert) {
   const double evaluation_s = alert.number("evaluation");
-  // A copy that has lacked writes for so long lags so far behind: each sample tells how far.
+  // A replica's lag exceeds `lag_above` once it has been missing writes for that long.
   const double for_s = alert.number("for") + alert.number_or("lag_above", 0.0);
   return std::ceil(for_s / evaluation_s - 1e-9) * evaluation_s;
 }
 
-bool leaves_gaps(const Settings& alert) {
+bool has_sample_gaps(const Settings& alert) {
   return alert.number("scrape") > alert.number("lookback") && !alert.has("lag_above");
 }
 
 CompiledAlert compile_alert(const std::string& name, const Settings& alert,
-                            std::vector<Watched> watched, const std::vector<SignalId>& needs,
-                            ModelBuilder& model) {
-  const std::string stream = "alert/" + name;
-  const Rule::Times times = times_of(alert, model);
+                            std::vector<AlertCondition> conditions,
+                            const std::vector<SignalId>& dependencies, ModelBuilder& model) {
+  const std::string prefix = "alert/" + name;
+  const AlertingRule::RuleTimes times = make_rule_times(alert, model);
   CompiledAlert compiled;
-  Notices::Plan notices;
-  Watches of_notices;
-  for (const SignalId need : needs) of_notices.follow(need);
-  for (Watched& of : watched) {
-    const std::string rule = stream + "/" + of.name;
-    Rule::Plan plan;
-    Watches watches;
-    watches.follow(of.well);
-    for (const SignalId expected : of.expected) watches.follow(expected);
-    if (of.evaluation != kNone<EvaluationId>) watches.numbers.push_back(of.evaluation);
-    if (of.lacks != kNone<CellId>) watches.cells.push_back(of.lacks);
-    for (const SignalId need : needs) watches.follow(need);
-    plan.of = std::move(of);
-    plan.needs = needs;
-    plan.bad = model.cell({rule + "/bad", 0, 1, 0});
-    plan.seen = model.cell({rule + "/seen", 0, 1, 0});
-    plan.slow = model.cell({rule + "/slow", 0, 1, 0});
-    plan.state = model.cell({rule + "/state", Rule::kQuiet, Rule::kFiring, Rule::kQuiet});
-    plan.sample = model.timer(rule + "/sample");
-    if (times.leaves_gaps) plan.expires = model.timer(rule + "/sample expires");
-    plan.evaluate = model.timer(rule + "/evaluation");
-    plan.held = model.timer(rule + "/held", "the alert " + name + " fires for " + plan.of.name);
+  AlertNotifier::Plan notifier;
+  WatchList notifier_watches;
+  for (const SignalId dependency : dependencies) notifier_watches.add_signal(dependency);
+  for (AlertCondition& condition : conditions) {
+    const std::string rule_name = prefix + "/" + condition.name;
+    AlertingRule::Plan plan;
+    WatchList watches;
+    watches.add_signal(condition.is_healthy);
+    for (const SignalId expected : condition.expected_up) watches.add_signal(expected);
+    if (condition.evaluation != kNone<EvaluationId>)
+      watches.evaluations.push_back(condition.evaluation);
+    if (condition.missing_writes != kNone<CellId>)
+      watches.cells.push_back(condition.missing_writes);
+    for (const SignalId dependency : dependencies) watches.add_signal(dependency);
+    plan.condition = std::move(condition);
+    plan.dependencies = dependencies;
+    plan.condition_met = model.add_cell({rule_name + "/bad", 0, 1, 0});
+    plan.last_sample_bad = model.add_cell({rule_name + "/seen", 0, 1, 0});
+    plan.last_sample_slow = model.add_cell({rule_name + "/slow", 0, 1, 0});
+    plan.rule_state = model.add_cell({rule_name + "/state", AlertingRule::kInactive,
+                                      AlertingRule::kFiring, AlertingRule::kInactive});
+    plan.sample_timer = model.add_timer(rule_name + "/sample");
+    if (times.has_sample_gaps) plan.expiry_timer = model.add_timer(rule_name + "/sample expires");
+    plan.evaluation_timer = model.add_timer(rule_name + "/evaluation");
+    plan.pending_timer = model.add_timer(rule_name + "/held",
+                                         "the alert " + name + " fires for " + plan.condition.name);
     plan.times = times;
-    of_notices.cells.push_back(plan.state);
-    const CellId told = model.cell({rule + "/told", 0, Notices::kActedOn, 0});
-    notices.rules.push_back({plan.state, told});
-    compiled.targets.push_back({model.gate(rule + "/known", 2,
-                                           {model.equals(plan.state, Rule::kFiring),
-                                            model.equals(told, Notices::kActedOn)}),
-                                model.equals(plan.bad, 0)});
-    model.reaction(rule + "#rule", std::make_unique<Rule>(std::move(plan)), std::move(watches));
+    notifier_watches.cells.push_back(plan.rule_state);
+    const CellId notification =
+        model.add_cell({rule_name + "/told", 0, AlertNotifier::kAcknowledged, 0});
+    notifier.rules.push_back({plan.rule_state, notification});
+    compiled.targets.push_back(
+        {model.add_gate(rule_name + "/known", 2,
+                        {model.equals_signal(plan.rule_state, AlertingRule::kFiring),
+                         model.equals_signal(notification, AlertNotifier::kAcknowledged)}),
+         model.equals_signal(plan.condition_met, 0)});
+    model.add_reaction(rule_name + "#rule", std::make_unique<AlertingRule>(std::move(plan)),
+                       std::move(watches));
   }
-  notices.needs = needs;
-  set_times(notices, name, alert, model);
+  notifier.dependencies = dependencies;
+  set_notifier_times(notifier, name, alert, model);
   if (alert.has("false_alarms")) {
-    notices.alarm = compiled.alarm = model.cell({stream + "/alarm", 0, 1, 0});
-    notices.alarms = model.timer(stream + "/false alarm", "a false alarm of " + name);
-    notices.next_alarm = model.law(alert.law("false_alarms"));
+    notifier.false_alarm = compiled.false_alarm = model.add_cell({prefix + "/alarm", 0, 1, 0});
+    notifier.false_alarm_timer =
+        model.add_timer(prefix + "/false alarm", "a false alarm of " + name);
+    notifier.false_alarm_interval = model.add_distribution(alert.distribution("false_alarms"));
   }
-  model.reaction(stream + "#notices", std::make_unique<Notices>(std::move(notices)),
-                 std::move(of_notices));
+  model.add_reaction(prefix + "#notices", std::make_unique<AlertNotifier>(std::move(notifier)),
+                     std::move(notifier_watches));
   return compiled;
 }
 

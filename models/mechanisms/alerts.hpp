@@ -1,4 +1,5 @@
-// Alerts: what monitoring watches, when it fires, and whom it tells.
+// Alerting, modelled on Prometheus and Alertmanager: when an alert fires, and when an operator acts
+// on its notification.
 #pragma once
 
 #include <memory>
@@ -10,42 +11,41 @@
 
 namespace nines {
 
-/// The keys of an entry of `alerts`.
-std::shared_ptr<const Record> alert_record();
+/// Returns the schema of an entry of `alerts`.
+std::shared_ptr<const MapSchema> alert_schema();
 
-/// Time from the first evaluation at which the rule of an alert holds until the alert fires.
-double holds_for_s(const Settings& alert);
-/// Whether there are times at which no sample counts: the rule does not hold then.
-bool leaves_gaps(const Settings& alert);
+/// Returns the time from the first evaluation at which the alert's rule holds until it fires.
+double pending_duration_s(const Settings& alert);
+/// Returns true if a sample expires before the next scrape, which resets a pending alert.
+bool has_sample_gaps(const Settings& alert);
 
-/// What one alert looks at, as compiled.
-struct Watched {
+/// The condition that an alert checks for one target: down, over a threshold, or lagging.
+struct AlertCondition {
   std::string name;
-  SignalId well = kNone<SignalId>;  ///< it is down while this is false; none: a number is watched
-  SignalId up = kNone<SignalId>;    ///< of a component: it has not failed itself
-  std::vector<ModeId> mute;         ///< failures in which a sample waits for its time-out
-  /// While one is false it is away on purpose, and alerts about it are silenced.
-  std::vector<SignalId> expected;
-  /// Of an evaluation: the alert holds while `is_bad` says so of its numbers.
+  /// False while the target is down; kNone: a metric is watched.
+  SignalId is_healthy = kNone<SignalId>;
+  SignalId up = kNone<SignalId>;  ///< the component has not failed itself; kNone for other targets
+  std::vector<ModeId> timeout_modes;  ///< failure modes in which a scrape times out
+  /// The alert is silenced while one of these is false: the target was taken out on purpose.
+  std::vector<SignalId> expected_up;
+  /// For a metric alert: the evaluation whose numbers `exceeds_threshold` reads.
   EvaluationId evaluation = kNone<EvaluationId>;
-  std::function<bool(const Reading&)> is_bad;
-  CellId lacks = kNone<CellId>;  ///< of a copy: it is bad while this is not 0
+  std::function<bool(const StateView&)> exceeds_threshold;
+  CellId missing_writes = kNone<CellId>;  ///< for a lag alert: not 0 while the replica is behind
 
-  /// Whether what the alert watches for is the case.
-  bool bad(const Reading& r) const;
+  bool is_met(const StateView& state) const;
 };
 
 struct CompiledAlert {
-  /// Of one thing that is watched.
-  struct Target {
-    SignalId told{};   ///< somebody acts on a notice about it
-    SignalId quiet{};  ///< what the alert watches for is not the case
+  struct TargetSignals {
+    SignalId acknowledged{};     ///< the alert fires and an operator acts on its notification
+    SignalId condition_clear{};  ///< the alert condition is not met
   };
-  std::vector<Target> targets;
-  CellId alarm = kNone<CellId>;  ///< not 0: a notice without a cause
+  std::vector<TargetSignals> targets;
+  CellId false_alarm = kNone<CellId>;  ///< not 0 while a false alarm awaits diagnosis
 };
 CompiledAlert compile_alert(const std::string& name, const Settings& alert,
-                            std::vector<Watched> watched, const std::vector<SignalId>& needs,
-                            ModelBuilder& model);
+                            std::vector<AlertCondition> conditions,
+                            const std::vector<SignalId>& dependencies, ModelBuilder& model);
 
 }  // namespace nines

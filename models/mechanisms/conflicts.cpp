@@ -2,69 +2,80 @@
 
 #include <algorithm>
 
-#include "models/mechanisms/writes.hpp"
+#include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
 namespace {
 
-class Conflicts final : public Reaction {
+class WriteConflicts final : public Reaction {
  public:
-  explicit Conflicts(ConflictsPlan plan) : plan_(std::move(plan)) {}
+  explicit WriteConflicts(WriteConflictPlan plan) : plan_(std::move(plan)) {}
 
-  void wake(Context& c, Wake) const override {
-    bool apart = false;
-    bool met = true;  // all who took any
-    for (std::size_t a = 0; a < count(); ++a) {
-      for (std::size_t b = a + 1; b < count(); ++b) {
-        const bool exchange = linked(c, a, b);
-        if (took(c, a) && took(c, b) && !exchange) met = false;
-        if (exchange || !takes(c, a) || !takes(c, b)) continue;
-        apart = true;
+  void wake(Context& context, Wake) const override {
+    bool is_partitioned = false;
+    bool all_reconnected = true;  // all members with unshared writes can replicate again
+    for (std::size_t a = 0; a < member_count(); ++a) {
+      for (std::size_t b = a + 1; b < member_count(); ++b) {
+        const bool is_linked = can_replicate(context, a, b);
+        if (has_unshared_writes(context, a) && has_unshared_writes(context, b) && !is_linked)
+          all_reconnected = false;
+        if (is_linked || !accepts_writes(context, a) || !accepts_writes(context, b)) continue;
+        is_partitioned = true;
       }
     }
-    const double written = apart ? written_per_s(c, plan_.sources) : 0.0;
-    if (apart) {
-      for (std::size_t m = 0; m < count(); ++m) {
-        if (takes(c, m)) c.set(plan_.members[m].took, 1);
+    const double rate_per_s =
+        is_partitioned ? acknowledged_per_s(context, plan_.write_sources) : 0.0;
+    if (is_partitioned) {
+      for (std::size_t m = 0; m < member_count(); ++m) {
+        if (accepts_writes(context, m)) context.set(plan_.members[m].has_unshared_writes, 1);
       }
-    } else if (met && any_took(c)) {
-      c.scale(plan_.apart, plan_.share);
-      c.earn(plan_.lost, {1.0, kNone<LawId>, plan_.apart});
-      c.level(plan_.apart, 0.0);
-      for (const ConflictsPlan::Member& member : plan_.members) c.set(member.took, 0);
+    } else if (all_reconnected && any_unshared_writes(context)) {
+      context.scale_level(plan_.partitioned_writes, plan_.conflict_share);
+      context.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.partitioned_writes});
+      context.set_level(plan_.partitioned_writes, 0.0);
+      for (const WriteConflictPlan::Member& member : plan_.members)
+        context.set(member.has_unshared_writes, 0);
     }
-    if (c.inflow(plan_.apart) != written) c.flow(plan_.apart, written);
+    if (context.inflow_per_s(plan_.partitioned_writes) != rate_per_s)
+      context.set_flow(plan_.partitioned_writes, rate_per_s);
   }
 
-  void declare(RandomSources& sources) const override { sources.is_deterministic = true; }
+  void declare_randomness(RandomSources& sources) const override {
+    sources.is_deterministic = true;
+  }
 
  private:
-  std::size_t count() const { return plan_.members.size(); }
-  bool took(const Reading& r, std::size_t m) const { return r.cell(plan_.members[m].took) != 0; }
-  bool any_took(const Reading& r) const {
-    return std::any_of(plan_.members.begin(), plan_.members.end(),
-                       [&](const ConflictsPlan::Member& m) { return r.cell(m.took) != 0; });
+  std::size_t member_count() const { return plan_.members.size(); }
+  bool has_unshared_writes(const StateView& state, std::size_t m) const {
+    return state.cell(plan_.members[m].has_unshared_writes) != 0;
   }
-  bool takes(const Reading& r, std::size_t m) const {
-    const ConflictsPlan::Member& member = plan_.members[m];
-    const bool in_view = member.view == kNone<CellId> || r.cell(member.view) != 0;
-    return in_view && r.value(member.usable) && r.value(member.could_serve);
+  bool any_unshared_writes(const StateView& state) const {
+    return std::any_of(
+        plan_.members.begin(), plan_.members.end(),
+        [&](const WriteConflictPlan::Member& m) { return state.cell(m.has_unshared_writes) != 0; });
   }
-  bool linked(const Reading& r, std::size_t a, std::size_t b) const {
-    const auto ready = [&](const ConflictsPlan::Member& m) {
-      return r.value(m.usable) && (m.stream == kNone<SignalId> || r.value(m.stream));
+  bool accepts_writes(const StateView& state, std::size_t m) const {
+    const WriteConflictPlan::Member& member = plan_.members[m];
+    const bool is_routed_to =
+        member.in_rotation == kNone<CellId> || state.cell(member.in_rotation) != 0;
+    return is_routed_to && state.value(member.usable) && state.value(member.could_serve);
+  }
+  bool can_replicate(const StateView& state, std::size_t a, std::size_t b) const {
+    const auto is_ready = [&](const WriteConflictPlan::Member& m) {
+      return state.value(m.usable) &&
+             (m.stream_usable == kNone<SignalId> || state.value(m.stream_usable));
     };
-    const std::vector<SignalId>& reach = plan_.members[a].reach;
-    const bool reached = reach.empty() || reach[b] == kNone<SignalId> || r.value(reach[b]);
-    return ready(plan_.members[a]) && ready(plan_.members[b]) && reached;
+    const std::vector<SignalId>& reach = plan_.members[a].can_reach;
+    const bool is_reachable = reach.empty() || reach[b] == kNone<SignalId> || state.value(reach[b]);
+    return is_ready(plan_.members[a]) && is_ready(plan_.members[b]) && is_reachable;
   }
-  ConflictsPlan plan_;
+  WriteConflictPlan plan_;
 };
 
 }  // namespace
 
-std::unique_ptr<const Reaction> conflicts(ConflictsPlan plan) {
-  return std::make_unique<Conflicts>(std::move(plan));
+std::unique_ptr<const Reaction> make_write_conflicts(WriteConflictPlan plan) {
+  return std::make_unique<WriteConflicts>(std::move(plan));
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Conflicts: members that all take writes, and cannot tell one another.
+// Write conflicts in a multi-primary group whose members cannot replicate to each other.
 #pragma once
 
 #include <memory>
@@ -8,24 +8,24 @@
 
 namespace nines {
 
-struct ConflictsPlan {
+struct WriteConflictPlan {
   struct Member {
     SignalId usable{};
-    SignalId could_serve{};             ///< and those who write reach it
-    CellId view = kNone<CellId>;        ///< they take it for well; none: always
-    SignalId stream = kNone<SignalId>;  ///< what brings it the others' writes works; none: always
-    std::vector<SignalId> reach;        ///< by member; none: always; empty: all reach one another
-    CellId took{};                      ///< it has taken writes that another has not seen
+    SignalId could_serve{};                    ///< usable, and reachable by the clients that write
+    CellId in_rotation = kNone<CellId>;        ///< at the load balancer; kNone: always
+    SignalId stream_usable = kNone<SignalId>;  ///< its replication stream works; kNone: always
+    std::vector<SignalId> can_reach;           ///< by member; kNone or empty: always reachable
+    CellId has_unshared_writes{};
   };
   std::vector<Member> members;
-  std::vector<CompiledWrites> sources;
-  double share = 0.0;  ///< of the writes taken while members are apart: in conflict, and lost
-  FluidId apart{};     ///< such writes
-  MeasureId lost{};
+  std::vector<WriteSource> write_sources;
+  double conflict_share = 0.0;   ///< share of `partitioned_writes` that conflict and are lost
+  FluidId partitioned_writes{};  ///< writes accepted while members could not replicate
+  MeasureId lost_writes{};
 };
 
-/// While two members take writes and do not exchange them, writes pile up of which a share
-/// conflicts: of two that contradict each other one is dropped when all who took any have met.
-std::unique_ptr<const Reaction> conflicts(ConflictsPlan plan);
+/// Returns the reaction that accumulates writes while two members accept them without replicating.
+/// The conflicting share is lost once all members that accepted any have reconnected.
+std::unique_ptr<const Reaction> make_write_conflicts(WriteConflictPlan plan);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Repair crews: failed modes wait for one of a limited number of repairers.
+// Repair crews: failures wait for one of a limited number of repairers.
 #pragma once
 
 #include <string>
@@ -9,45 +9,47 @@
 
 namespace nines {
 
-/// In which order a crew repairs.
-enum class Discipline : unsigned char {
+/// The order in which a crew takes waiting repairs.
+enum class QueueDiscipline : unsigned char {
   fcfs,        ///< first come, first served
-  priority,    ///< by priority, then first come; what is begun is finished
-  preemptive,  ///< by priority; a repair gives way to a more urgent one and resumes later
-  random,      ///< any of those that wait, when a repairer becomes free
-  shared,      ///< all at once, each at the speed size / n where n > size are under repair
+  priority,    ///< by priority, then first come; a running repair is not interrupted
+  preemptive,  ///< by priority; a more urgent repair interrupts a running one, which resumes later
+  random,      ///< a free repairer picks a waiting repair at random
+  shared,      ///< processor sharing: n repairs each run at speed min(1, size / n)
 };
 
-/// The keys of an entry of `crews`.
-std::shared_ptr<const Record> crew_record();
-Discipline discipline_of(const Settings& crew);
+/// Returns the schema of an entry of `crews`.
+std::shared_ptr<const MapSchema> crew_schema();
+QueueDiscipline discipline_of(const Settings& crew);
 
-/// A repair that waits for a crew.
+/// A failure mode whose repairs are done by a crew.
 struct CrewJob {
-  std::string name;  ///< "db-1/disk"
+  std::string name;  ///< for example "db-1/disk"
   std::string crew;
   ModeId mode = kNone<ModeId>;
   int priority = 1;
 };
 
-/// Something that a crew does: a repair or, where there is no mode, other work; and how the crew
-/// learns of it.
-struct CalledJob : CrewJob {
-  TimerId delay = kNone<TimerId>;     ///< stands for the work, when it is started with one of
-  std::vector<LawId> laws = {};       ///< these
-  TimerId then = kNone<TimerId>;      ///< so does this for work that follows on it
-  const CompiledGroup* on = nullptr;  ///< the group on which that work is done
-  CellId alarm = kNone<CellId>;       ///< not 0: an alert without a cause
-  std::vector<std::size_t> same_fault = {};  ///< other jobs of the crew, see `QueueingCrewPlan`
+/// A job of a crew, and the signals by which the crew learns of it. The job is a repair or, if
+/// `mode` is kNone, a false alarm or a manual task such as a failover.
+struct OnCallJob : CrewJob {
+  TimerId task_timer = kNone<TimerId>;  ///< times a manual task; paused until the crew starts
+  /// The distributions of the task's duration. A timer started with one of them waits for the crew.
+  std::vector<DistributionId> task_times = {};
+  TimerId follow_up_timer = kNone<TimerId>;  ///< a second task for the same operator
+  const CompiledGroup* group = nullptr;      ///< the group on which the manual task is done
+  CellId false_alarm = kNone<CellId>;        ///< not 0 while a false alarm awaits diagnosis
+  /// Indices of jobs that share this job's diagnosis.
+  std::vector<std::size_t> same_fault_jobs = {};
 
-  SignalId noticed = kNone<SignalId>;  ///< some alert tells of it; none: it is known at once
-  SignalId quiet = kNone<SignalId>;    ///< none of these has a reason to; none: it does not matter
-  SignalId well = kNone<SignalId>;     ///< no service misses anything; none: something is amiss
+  SignalId alerted = kNone<SignalId>;       ///< an alert reports the job; kNone: known at once
+  SignalId alerts_clear = kNone<SignalId>;  ///< no related alert condition is met; kNone: unused
+  SignalId services_up = kNone<SignalId>;   ///< all affected services are up; kNone: taken as false
 };
 
-/// Adds the crew's reaction: `jobs` are what it does. Returns the cells in which the `WorkState` of
-/// each stands, of disciplines with a queue.
+/// Adds the reaction of a crew that does `jobs`. Returns the cell that holds each job's
+/// `IncidentPhase`, or an empty vector for the disciplines `random` and `shared`.
 std::vector<CellId> compile_crew(const std::string& name, const Settings& crew,
-                                 const std::vector<CalledJob>& jobs, ModelBuilder& model);
+                                 const std::vector<OnCallJob>& jobs, ModelBuilder& model);
 
 }  // namespace nines

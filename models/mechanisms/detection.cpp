@@ -10,150 +10,162 @@
 namespace nines {
 namespace {
 
-/// U(low, high), also where the two are one.
-LawPtr between(double low_s, double high_s) {
+/// Returns uniform(low_s, high_s), or the constant `low_s` if the range is empty.
+DistributionPtr uniform_or_fixed(double low_s, double high_s) {
   return high_s > low_s ? uniform(low_s, high_s) : deterministic(low_s);
 }
 
-LawPtr either(double probability, LawPtr one, LawPtr other) {
-  if (!(probability > 0)) return other;
-  if (!(probability < 1)) return one;
-  return mixture({{probability, std::move(one)}, {1.0 - probability, std::move(other)}});
+DistributionPtr mix_two(double probability, DistributionPtr first, DistributionPtr second) {
+  if (!(probability > 0)) return second;
+  if (!(probability < 1)) return first;
+  return mixture({{probability, std::move(first)}, {1.0 - probability, std::move(second)}});
 }
 
 }  // namespace
 
-double HealthCheck::lasts(Looks looks) const {
-  if (looks == Looks::refused || looks == Looks::errors) return 0.0;
-  return looks == Looks::silent ? connect_s : timeout_s;
+double HealthCheck::failed_check_duration_s(ObservedSign sign) const {
+  if (sign == ObservedSign::refused || sign == ObservedSign::errors) return 0.0;
+  return sign == ObservedSign::silent ? connect_timeout_s : timeout_s;
 }
 
-LawPtr HealthCheck::notice(Looks looks) const {
-  // What the member can still do: it connects, and answers, or at least shakes hands over TLS.
-  const int reaches = looks == Looks::errors ? 6 : looks == Looks::hangs ? 4 : 0;
-  if (looks == Looks::hidden || layer <= reaches) return nullptr;
-  if (looks == Looks::refused && process_ends) return process_ends;
-  if (looks == Looks::silent && host_is_lost) return host_is_lost;
-  const double lasts_s = lasts(looks);
-  const double failing = paced_by_start ? 1.0 : fall;  // whose duration adds to the delay
-  const double least_s = (fall - 1) * fast_s + failing * lasts_s;
-  return between(least_s, interval_s + least_s);
+DistributionPtr HealthCheck::detection_delay(ObservedSign sign) const {
+  // The highest layer that still works: 6 (TLS) if the member answers with errors, 4 if it hangs.
+  const int working_layer = sign == ObservedSign::errors ? 6 : sign == ObservedSign::hangs ? 4 : 0;
+  if (sign == ObservedSign::hidden || layer <= working_layer) return nullptr;
+  if (sign == ObservedSign::refused && process_exit_delay) return process_exit_delay;
+  if (sign == ObservedSign::silent && host_loss_delay) return host_loss_delay;
+  const double duration_s = failed_check_duration_s(sign);
+  // The number of failed checks whose duration adds to the delay.
+  const double timed_checks = paced_by_start ? 1.0 : fall;
+  const double min_delay_s = (fall - 1) * fast_interval_s + timed_checks * duration_s;
+  return uniform_or_fixed(min_delay_s, interval_s + min_delay_s);
 }
 
-double HealthCheck::rests_s(Looks looks) const {
-  return paced_by_start ? std::max(0.0, down_s - lasts(looks)) : down_s;
+double HealthCheck::check_gap_s(ObservedSign sign) const {
+  return paced_by_start ? std::max(0.0, down_interval_s - failed_check_duration_s(sign))
+                        : down_interval_s;
 }
 
-LawPtr HealthCheck::back(Looks looks) const {
-  const double more_s = (rise - 1) * fast_s;
-  const double rests = rests_s(looks);
-  const double cycle = cycle_s(looks);
-  // A check that is under way succeeds as soon as a process that hung goes on. It still fails after
-  // silence, because what was sent is lost.
-  return either(
-      rests / cycle, between(more_s, rests + more_s),
-      looks == Looks::hangs ? deterministic(more_s) : between(rests + more_s, cycle + more_s));
+DistributionPtr HealthCheck::recovery_delay(ObservedSign sign) const {
+  const double rise_time_s = (rise - 1) * fast_interval_s;
+  const double gap_s = check_gap_s(sign);
+  const double cycle_s = check_cycle_s(sign);
+  // A check in flight succeeds as soon as a hung process resumes. After a silent failure that check
+  // still fails, because its packets were lost.
+  return mix_two(gap_s / cycle_s, uniform_or_fixed(rise_time_s, gap_s + rise_time_s),
+                 sign == ObservedSign::hangs
+                     ? deterministic(rise_time_s)
+                     : uniform_or_fixed(gap_s + rise_time_s, cycle_s + rise_time_s));
 }
 
-LawPtr HealthCheck::false_alarm() const {
-  if (!(errs > 0)) return nullptr;
-  const double all = std::pow(errs, fall);
-  // Checks until `fall` in a row have erred, a renewal argument (Feller, An Introduction to
-  // Probability Theory, vol. 1, XIII.7): (1 - p^F) / ((1 - p) p^F) of them on average.
-  return exponential((1.0 - all) * interval_s / ((1.0 - errs) * all));
+DistributionPtr HealthCheck::time_to_false_alarm() const {
+  if (!(false_failure_probability > 0)) return nullptr;
+  const double all_fail = std::pow(false_failure_probability, fall);
+  // By a renewal argument, F = `fall` failures in a row take (1 - p^F) / ((1 - p) p^F) checks on
+  // average (Feller, An Introduction to Probability Theory, vol. 1, XIII.7).
+  return exponential((1.0 - all_fail) * interval_s /
+                     ((1.0 - false_failure_probability) * all_fail));
 }
 
-LawPtr HealthCheck::back_after_false_alarm() const {
-  // Check by check: after a failure the next comes a down interval later, after a success a fast
-  // one; `rise` successes in a row end it.
-  struct Row {
+DistributionPtr HealthCheck::false_alarm_duration() const {
+  // Enumerate the check sequences that end in `rise` successes in a row. The next check comes
+  // `down_interval_s` after a failure and `fast_interval_s` after a success.
+  struct CheckOutcome {
     int successes;
-    double s;
+    double elapsed_s;
     double probability;
   };
-  constexpr double kLeast = 1e-13;
-  std::map<double, double> ends;
-  std::vector<Row> open{{0, 0.0, 1.0}};
-  while (!open.empty()) {
+  constexpr double kMinProbability = 1e-13;
+  std::map<double, double> probability_by_end_s;
+  std::vector<CheckOutcome> unfinished{{0, 0.0, 1.0}};
+  while (!unfinished.empty()) {
     std::map<std::pair<int, double>, double> next;
-    for (const Row& row : open) {
-      const double at_s = row.s + (row.successes == 0 ? down_s : fast_s);
-      if (row.successes + 1 == rise) {
-        ends[at_s] += row.probability * (1.0 - errs);
+    for (const CheckOutcome& outcome : unfinished) {
+      const double at_s =
+          outcome.elapsed_s + (outcome.successes == 0 ? down_interval_s : fast_interval_s);
+      if (outcome.successes + 1 == rise) {
+        probability_by_end_s[at_s] += outcome.probability * (1.0 - false_failure_probability);
       } else {
-        next[{row.successes + 1, at_s}] += row.probability * (1.0 - errs);
+        next[{outcome.successes + 1, at_s}] +=
+            outcome.probability * (1.0 - false_failure_probability);
       }
-      next[{0, at_s}] += row.probability * errs;
+      next[{0, at_s}] += outcome.probability * false_failure_probability;
     }
-    open.clear();
+    unfinished.clear();
     for (const auto& [state, probability] : next) {
-      if (probability > kLeast) open.push_back({state.first, state.second, probability});
+      if (probability > kMinProbability)
+        unfinished.push_back({state.first, state.second, probability});
     }
   }
-  double all = 0.0;
-  for (const auto& [s, probability] : ends) all += probability;
-  std::vector<MixturePart> parts;
-  for (const auto& [s, probability] : ends) parts.push_back({probability / all, deterministic(s)});
-  return parts.size() == 1 ? parts[0].law : mixture(std::move(parts));
+  double total = 0.0;
+  for (const auto& [s, probability] : probability_by_end_s) total += probability;
+  std::vector<MixtureTerm> parts;
+  for (const auto& [s, probability] : probability_by_end_s)
+    parts.push_back({probability / total, deterministic(s)});
+  return parts.size() == 1 ? parts[0].distribution : mixture(std::move(parts));
 }
 
 double Vrrp::skew_s(double priority) const {
-  return (256.0 - priority) / 256.0 * (version == 2 ? 1.0 : advertisement_s);
+  return (256.0 - priority) / 256.0 * (version == 2 ? 1.0 : advertisement_interval_s);
 }
 
-LawPtr Vrrp::notice(double priority) const {
-  const double down_s = master_down_s(priority);
-  return between(down_s - advertisement_s, down_s);
+DistributionPtr Vrrp::detection_delay(double priority) const {
+  const double timeout_s = master_down_s(priority);
+  return uniform_or_fixed(timeout_s - advertisement_interval_s, timeout_s);
 }
 
-LawPtr Vrrp::release(double priority) const {
-  const double least_s = (script_fall - 1) * script_interval_s + skew_s(priority);
-  return between(least_s, script_interval_s + least_s);
+DistributionPtr Vrrp::script_detection_delay(double priority) const {
+  const double min_delay_s = (script_fall - 1) * script_interval_s + skew_s(priority);
+  return uniform_or_fixed(min_delay_s, script_interval_s + min_delay_s);
 }
 
-// ---- The key ---------------------------------------------------------------------------------
+// ---- The `detection` key ----
 
 namespace {
 
-Parameter span(std::string key, std::string default_text, std::string source, std::string help) {
+Parameter duration_key(std::string key, std::string default_text, std::string source,
+                       std::string help) {
   return quantity(std::move(key), Dimension::duration, std::move(help))
       .by_default(std::move(default_text), std::move(source))
       .above_zero();
 }
 
-Parameter record_choice(std::string key, std::string help, std::vector<Parameter> parameters) {
-  auto record = std::make_shared<Record>();
-  record->name = key;
-  record->help = help;
-  record->parameters = std::move(parameters);
-  return record_of(std::move(key), std::move(record), std::move(help));
+Parameter map_option(std::string key, std::string help, std::vector<Parameter> parameters) {
+  auto schema = std::make_shared<MapSchema>();
+  schema->name = key;
+  schema->help = help;
+  schema->parameters = std::move(parameters);
+  return map_of(std::move(key), std::move(schema), std::move(help));
 }
 
-Parameter process_ends(std::string help) { return law_of_time("process_ends", std::move(help)); }
+Parameter process_ends_key(std::string help) {
+  return random_time("process_ends", std::move(help));
+}
 
-Parameter observed_layer() {
+Parameter observed_layer_key() {
   Parameter layer = count(
       "observed_layer", 7, "7", "HAProxy Configuration Manual, `observe layer7`",
       "Layer of the requests that count as failed for `observed_errors`. 4: the member accepts "
       "no connection. 7: it does not answer correctly.");
-  layer.low = 4;
+  layer.min = 4;
   return layer;
 }
 
-Parameter health_check_choice() {
+Parameter health_check_option() {
   Parameter layer = count("layer", 7, "7", "HAProxy Configuration Manual, `option httpchk`",
                           "Layer of the check. 4: the member accepts a connection, as members do "
                           "that hang or answer with errors. 6: it also shakes hands over TLS, as "
                           "members do that answer with errors. 7: it answers correctly.");
-  layer.low = 4;
-  Parameter errs = quantity("errs", Dimension::fraction,
-                            "Probability that a check of a member that is up fails.")
-                       .by_default("0 %", "checks that never err");
-  errs.high_open = true;
-  return record_choice(
+  layer.min = 4;
+  Parameter error_probability = quantity("errs", Dimension::fraction,
+                                         "Probability that a check of a member that is up fails.")
+                                    .by_default("0 %", "checks that never err");
+  error_probability.max_exclusive = true;
+  return map_option(
       "health_check",
       "Health checks, which the group before this one sends to each member at intervals.",
-      {span("interval", "2s", "HAProxy Configuration Manual, `inter`", "Interval between checks."),
+      {duration_key("interval", "2s", "HAProxy Configuration Manual, `inter`",
+                    "Interval between checks."),
        quantity("fast_interval", Dimension::duration,
                 "Interval between checks after a first failure, or after a first success of "
                 "a member that is down (`fastinter`). Default: `interval`.")
@@ -175,78 +187,80 @@ Parameter health_check_choice() {
        count("rise", 1000, "2", "HAProxy Configuration Manual, `rise`",
              "Number of successful checks in a row after which the member is marked up."),
        layer,
-       word("paced", {"end", "start"},
-            "Whether an interval begins at the end of a check, as in HAProxy, or at "
-            "its start, as in Kubernetes.")
+       keyword("paced", {"end", "start"},
+               "Whether an interval begins at the end of a check, as in HAProxy, or at "
+               "its start, as in Kubernetes.")
            .by_default("end", "measured with HAProxy 2.6"),
-       errs,
+       error_probability,
        count("observed_errors", 1000, "", "",
              "Number of failed requests in a row that mark a member down before the checks do "
              "(`observe layer7`, `error-limit`, `on-error mark-down`)."),
-       observed_layer(),
-       process_ends(
+       observed_layer_key(),
+       process_ends_key(
            "Time from the end of a member's process until the member is left out, where a "
            "supervisor such as the kubelet watches the process. Default: the checks notice it."),
-       law_of_time("host_is_lost",
+       random_time("host_is_lost",
                    "Time from the loss of a member's host until the member is left out, where the "
                    "checks are lost with the host (Kubernetes: node-monitor-grace-period, 40 s, "
                    "looked at every 5 s). Default: the checks notice it.")});
 }
 
-Parameter vrrp_choice() {
+Parameter vrrp_option() {
   Parameter version =
       count("version", 3, "2", "keepalived.conf(5), `vrrp_version`",
             "Version of VRRP: 2 (RFC 3768), where the skew time is a part of a second, or 3 (RFC "
             "5798), where it is a part of the advertisement interval.");
-  version.low = 2;
+  version.min = 2;
   Parameter priorities = numbers(
       "priorities",
       "VRRP priorities of the members, in their order, the highest first. Default: 100 (RFC 5798, "
       "5.2.4), and one less for each member that follows.");
-  priorities.low = 1;
-  priorities.high = 255;
+  priorities.min = 1;
+  priorities.max = 255;
   const Parameter tracks = names(
       "tracks", "failure mode",
       "Failure modes that a tracked script detects. Other modes that leave the host alive (crash, "
       "hang) then go unnoticed. Default: any failure ends the advertisements.");
-  return record_choice(
+  return map_option(
       "vrrp",
       "VRRP: the active member advertises itself, and another one takes over when it hears "
       "nothing.",
-      {span("advertisement", "1s", "RFC 5798, section 5.2.7", "Interval between advertisements."),
+      {duration_key("advertisement", "1s", "RFC 5798, section 5.2.7",
+                    "Interval between advertisements."),
        version, priorities,
-       truth("preempt", "Whether a returning member of higher priority takes the address back.")
+       boolean("preempt", "Whether a returning member of higher priority takes the address back.")
            .by_default("true", "RFC 5798, section 6.1"),
        tracks,
-       span("script_interval", "1s", "keepalived.conf(5), `vrrp_script`",
-            "Interval between runs of the tracked script."),
+       duration_key("script_interval", "1s", "keepalived.conf(5), `vrrp_script`",
+                    "Interval between runs of the tracked script."),
        count(
            "script_fall", 1000, "1", "keepalived.conf(5), `vrrp_script`",
            "Number of failed script runs in a row after which the member gives up the address.")});
 }
 
-Parameter passive_choice() {
-  return record_choice(
+Parameter passive_option() {
+  return map_option(
       "passive",
       "No checks: failed requests show that a member is down, and are passed to another member.",
       {count("errors", 1000, "1", "ngx_http_upstream_module, `max_fails`",
              "Number of failed requests after which a member is left out."),
-       span("for", "10s", "ngx_http_upstream_module, `fail_timeout`",
-            "Time for which the member is left out, counted in whole seconds: up to one second "
-            "more. After that one request tries it.")});
+       duration_key(
+           "for", "10s", "ngx_http_upstream_module, `fail_timeout`",
+           "Time for which the member is left out, counted in whole seconds: up to one second "
+           "more. After that one request tries it.")});
 }
 
-Parameter heartbeat_choice() {
-  return record_choice(
+Parameter heartbeat_option() {
+  return map_option(
       "heartbeat", "Heartbeats, which the members send to one another.",
-      {span("interval", "1s", "corosync.conf(5), `token`, with `misses`",
-            "Interval between heartbeats."),
+      {duration_key("interval", "1s", "corosync.conf(5), `token`, with `misses`",
+                    "Interval between heartbeats."),
        [] {
          Parameter p = count("misses", 1000, "3",
                              "corosync.conf(5): a token time-out of 3 s, three heartbeats",
                              "Number of heartbeats in a row that must be missing. A lease of one "
                              "and a half renewal intervals is 1.5.");
-         p.type = Type::number;
+         p.type = ValueType::number;
          return p;
        }(),
        names("over", "component",
@@ -258,27 +272,29 @@ Parameter heartbeat_choice() {
            "(Corosync: `consensus`). Default: no time if `interval` or `misses` is given. If none "
            "of the three is given they are as in Corosync: a token time-out of 3 s, 650 ms more "
            "for each member beyond two, and 1.2 times this time-out for the agreement."),
-       process_ends("Time from the end of a member's process on a host that is still heard until "
-                    "another member takes over (Patroni restarts it for up to "
-                    "`primary_start_timeout`, 300 s). Default: as if the member were silent.")});
+       process_ends_key(
+           "Time from the end of a member's process on a host that is still heard until "
+           "another member takes over (Patroni restarts it for up to "
+           "`primary_start_timeout`, 300 s). Default: as if the member were silent.")});
 }
 
-Parameter dns_choice() {
-  return record_choice(
+Parameter dns_option() {
+  return map_option(
       "dns", "DNS: clients move to another member when the answer for the name changes.",
-      {span("ttl", "1h", "RFC 1912, section 2.2: an hour is a low value",
-            "Time for which clients keep an answer. They leave at times spread evenly over it."),
-       law_of_time("after",
+      {duration_key(
+           "ttl", "1h", "RFC 1912, section 2.2: an hour is a low value",
+           "Time for which clients keep an answer. They leave at times spread evenly over it."),
+       random_time("after",
                    "Time from the fault until the name no longer points to the "
                    "member. Three checks at intervals of 10 s: `uniform(20s 30s)`.")
            .by_default("0s", "a name server that knows at once")});
 }
 
-Parameter delay_choice() {
-  return record_choice(
+Parameter delay_option() {
+  return map_option(
       "delay", "Monitoring of which only the delay is known.",
-      {law_of_time("down", "Time from the fault until monitoring notices it.").needed(),
-       law_of_time("up", "Time from the end of the fault until monitoring notices it.")
+      {random_time("down", "Time from the fault until monitoring notices it.").required(),
+       random_time("up", "Time from the end of the fault until monitoring notices it.")
            .by_default("0s", "it tells that it is back")});
 }
 
@@ -287,295 +303,316 @@ Parameter delay_choice() {
 Parameter detection_key() {
   return choice_of(
              "detection", "detection",
-             {record_choice("perfect", "Detection without delay.", {}), health_check_choice(),
-              vrrp_choice(), heartbeat_choice(), passive_choice(), dns_choice(), delay_choice()},
+             {map_option("perfect", "Detection without delay.", {}), health_check_option(),
+              vrrp_option(), heartbeat_option(), passive_option(), dns_option(), delay_option()},
              "How the failure of a member is detected.")
       .by_default("perfect", "the ideal that delays are compared with");
 }
 
-bool detects_perfectly(const Settings& group) { return group.chosen("detection") == "perfect"; }
+bool detects_perfectly(const Settings& group) { return group.chosen_key("detection") == "perfect"; }
 
-bool counts_errors(const Settings& group) {
-  const std::string& how = group.chosen("detection");
-  return how == "passive" || group.record("detection").record(how).has("observed_errors");
+bool counts_failed_requests(const Settings& group) {
+  const std::string& method = group.chosen_key("detection");
+  return method == "passive" || group.map("detection").map(method).has("observed_errors");
 }
 
-LawPtr after_errors(int errors, double rate_per_s, double takes_s) {
-  LawPtr law = errors == 1 ? exponential(1.0 / rate_per_s)
-                           : gamma_law(static_cast<double>(errors), 1.0 / rate_per_s);
-  return takes_s > 0 ? shifted(takes_s, std::move(law)) : law;
+DistributionPtr time_to_error_limit(int error_limit, double rate_per_s, double request_failure_s) {
+  DistributionPtr delay =
+      error_limit == 1 ? exponential(1.0 / rate_per_s)
+                       : gamma_distribution(static_cast<double>(error_limit), 1.0 / rate_per_s);
+  return request_failure_s > 0 ? shifted(request_failure_s, std::move(delay)) : delay;
 }
 
 bool detects_by_peers(const Settings& group) {
-  const std::string& how = group.chosen("detection");
-  return how == "vrrp" || how == "heartbeat";
+  const std::string& method = group.chosen_key("detection");
+  return method == "vrrp" || method == "heartbeat";
 }
 
 namespace {
 
-HealthCheck health_check_of(const Settings& s) {
+HealthCheck read_health_check(const Settings& settings) {
   HealthCheck check;
-  check.interval_s = s.number("interval");
-  check.fast_s = s.number_or("fast_interval", check.interval_s);
-  check.down_s = s.number_or("down_interval", check.interval_s);
-  check.timeout_s = s.number_or("timeout", check.interval_s);
-  check.fall = static_cast<int>(s.number("fall"));
-  check.rise = static_cast<int>(s.number("rise"));
-  check.layer = static_cast<int>(s.number("layer"));
-  check.paced_by_start = s.text("paced") == "start";
-  check.errs = s.number("errs");
-  check.connect_s = s.number_or("connect_timeout", check.timeout_s);
-  if (s.has("process_ends")) check.process_ends = s.law("process_ends");
-  if (s.has("host_is_lost")) check.host_is_lost = s.law("host_is_lost");
+  check.interval_s = settings.number("interval");
+  check.fast_interval_s = settings.number_or("fast_interval", check.interval_s);
+  check.down_interval_s = settings.number_or("down_interval", check.interval_s);
+  check.timeout_s = settings.number_or("timeout", check.interval_s);
+  check.fall = static_cast<int>(settings.number("fall"));
+  check.rise = static_cast<int>(settings.number("rise"));
+  check.layer = static_cast<int>(settings.number("layer"));
+  check.paced_by_start = settings.text("paced") == "start";
+  check.false_failure_probability = settings.number("errs");
+  check.connect_timeout_s = settings.number_or("connect_timeout", check.timeout_s);
+  if (settings.has("process_ends"))
+    check.process_exit_delay = settings.distribution("process_ends");
+  if (settings.has("host_is_lost")) check.host_loss_delay = settings.distribution("host_is_lost");
   return check;
 }
 
-void take_returns(const HealthCheck& check, Detection& detection) {
-  for (std::size_t i = 0; i < kLooks; ++i) {
-    detection.back[i] = check.back(static_cast<Looks>(i));
-    detection.cycle_s[i] = check.cycle_s(static_cast<Looks>(i));
+void set_recovery_delays(const HealthCheck& check, Detection& detection) {
+  for (std::size_t i = 0; i < kSignCount; ++i) {
+    detection.recovery_delays[i] = check.recovery_delay(static_cast<ObservedSign>(i));
+    detection.check_cycle_s[i] = check.check_cycle_s(static_cast<ObservedSign>(i));
   }
 }
 
-void take_health_check(const Settings& s, Detection& detection) {
-  const HealthCheck check = health_check_of(s);
-  detection.notice.resize(1);
-  for (std::size_t i = 0; i < kLooks; ++i) {
-    detection.notice[0][i] = check.notice(static_cast<Looks>(i));
+void configure_health_check(const Settings& settings, Detection& detection) {
+  const HealthCheck check = read_health_check(settings);
+  detection.detection_delays.resize(1);
+  for (std::size_t i = 0; i < kSignCount; ++i) {
+    detection.detection_delays[0][i] = check.detection_delay(static_cast<ObservedSign>(i));
   }
-  take_returns(check, detection);
-  // Who is told by others than the checks does not know when the last one was.
-  if (check.process_ends) detection.cycle_s[static_cast<std::size_t>(Looks::refused)] = 0.0;
-  if (check.host_is_lost) detection.cycle_s[static_cast<std::size_t>(Looks::silent)] = 0.0;
-  detection.false_alarm = check.false_alarm();
-  if (detection.false_alarm) detection.back_after_false_alarm = check.back_after_false_alarm();
+  set_recovery_delays(check, detection);
+  // If a supervisor detects the failure, the phase of the check cycle is unknown.
+  if (check.process_exit_delay)
+    detection.check_cycle_s[static_cast<std::size_t>(ObservedSign::refused)] = 0.0;
+  if (check.host_loss_delay)
+    detection.check_cycle_s[static_cast<std::size_t>(ObservedSign::silent)] = 0.0;
+  detection.time_to_false_alarm = check.time_to_false_alarm();
+  if (detection.time_to_false_alarm) detection.false_alarm_duration = check.false_alarm_duration();
 }
 
-/// NGINX leaves a server out while the present second is no more than `fail_timeout` after that of
-/// the last failure (ngx_http_upstream_round_robin.c). Then a request tries it, at the beginning of
-/// a second; if that fails, all begins anew.
-void take_passive(const Settings& s, double connect_timeout_s, double gives_up_s,
-                  Detection& detection) {
+/// Models passive checks in NGINX (ngx_http_upstream_round_robin.c). A server is skipped until the
+/// current second is more than `fail_timeout` after that of its last failure. One request then
+/// tries the server at the start of a second; if that request fails, the cycle repeats.
+void configure_passive(const Settings& settings, double connect_timeout_s, double request_timeout_s,
+                       Detection& detection) {
   constexpr double kSecond_s = 1.0;
-  const double for_s = s.number("for");
-  HealthCheck tries;
-  tries.down_s = for_s + kSecond_s;
-  tries.rise = 1;
-  tries.connect_s = connect_timeout_s;
-  tries.timeout_s = gives_up_s;
-  detection.notice.emplace_back().fill(nullptr);
-  take_returns(tries, detection);
-  detection.left_out = uniform(for_s, for_s + kSecond_s);
-  detection.errors = static_cast<int>(s.number("errors"));
-  // An answer is no failure to it unless `proxy_next_upstream` names its code
-  // (ngx_http_proxy_module: by default `error timeout`).
-  detection.error_takes_s[static_cast<std::size_t>(Looks::errors)] =
+  const double fail_timeout_s = settings.number("for");
+  HealthCheck probe;
+  probe.down_interval_s = fail_timeout_s + kSecond_s;
+  probe.rise = 1;
+  probe.connect_timeout_s = connect_timeout_s;
+  probe.timeout_s = request_timeout_s;
+  detection.detection_delays.emplace_back().fill(nullptr);
+  set_recovery_delays(probe, detection);
+  detection.ejection_time = uniform(fail_timeout_s, fail_timeout_s + kSecond_s);
+  detection.error_limit = static_cast<int>(settings.number("errors"));
+  // NGINX does not count an error response as a failure unless `proxy_next_upstream` lists its
+  // status (ngx_http_proxy_module; the default is `error timeout`).
+  detection.request_failure_s[static_cast<std::size_t>(ObservedSign::errors)] =
       std::numeric_limits<double>::infinity();
 }
 
-void take_vrrp(const Settings& s, std::size_t members, Detection& detection) {
+void configure_vrrp(const Settings& settings, std::size_t member_count, Detection& detection) {
   Vrrp vrrp;
-  vrrp.advertisement_s = s.number("advertisement");
-  vrrp.version = static_cast<int>(s.number("version"));
-  vrrp.script_interval_s = s.number("script_interval");
-  vrrp.script_fall = static_cast<int>(s.number("script_fall"));
+  vrrp.advertisement_interval_s = settings.number("advertisement");
+  vrrp.version = static_cast<int>(settings.number("version"));
+  vrrp.script_interval_s = settings.number("script_interval");
+  vrrp.script_fall = static_cast<int>(settings.number("script_fall"));
   detection.by_peers = true;
-  detection.preempts = s.truth("preempt");
-  if (s.has("tracks")) {
-    detection.tracks.emplace();
-    for (const NamedAt& name : s.names("tracks")) detection.tracks->push_back(name.name);
-    detection.until_script_s = vrrp.script_interval_s;
+  detection.preempts = settings.boolean("preempt");
+  if (settings.has("tracks")) {
+    detection.tracked_modes.emplace();
+    for (const LocatedName& name : settings.names("tracks"))
+      detection.tracked_modes->push_back(name.name);
+    detection.max_script_delay_s = vrrp.script_interval_s;
   }
-  for (std::size_t m = 0; m < members; ++m) {
-    const double priority =
-        s.has("priorities") ? s.numbers("priorities")[m] : 100.0 - static_cast<double>(m);
-    const LawPtr silence = vrrp.notice(priority);
-    detection.notice.push_back(
-        {silence, silence, silence, vrrp.release(priority), silence, nullptr});
-    detection.listens_s.push_back(vrrp.master_down_s(priority));
+  for (std::size_t m = 0; m < member_count; ++m) {
+    const double priority = settings.has("priorities") ? settings.numbers("priorities")[m]
+                                                       : 100.0 - static_cast<double>(m);
+    const DistributionPtr silence_delay = vrrp.detection_delay(priority);
+    detection.detection_delays.push_back({silence_delay, silence_delay, silence_delay,
+                                          vrrp.script_detection_delay(priority), silence_delay,
+                                          nullptr});
+    detection.master_down_s.push_back(vrrp.master_down_s(priority));
     detection.priorities.push_back(priority);
   }
 }
 
-void take_same(const LawPtr& down, const LawPtr& up, Detection& detection) {
-  detection.notice.emplace_back().fill(down);
-  detection.back.fill(up);
+void set_common_delays(const DistributionPtr& down_delay, const DistributionPtr& up_delay,
+                       Detection& detection) {
+  detection.detection_delays.emplace_back().fill(down_delay);
+  detection.recovery_delays.fill(up_delay);
 }
 
-void take_heartbeats(const Settings& s, std::size_t members, Detection& detection) {
-  double longest_s = s.number("misses") * s.number("interval");
-  double shortest_s = longest_s - s.number("interval");
-  double agreement_s = s.number_or("agreement", 0.0);
-  const bool as_corosync =
-      s.at("interval").is_default && s.at("misses").is_default && !s.has("agreement");
-  if (as_corosync) {
-    // corosync.conf(5): `token`, `token_coefficient`, `consensus`; corosync 3.1.7 takes both times
-    // in full. The token comes by twice a second or more often: with two members 6.05 to 6.58 s
-    // were measured.
-    const double more = std::max(0.0, static_cast<double>(members) - 2.0);
-    longest_s = 3.0 + 0.65 * more;
-    shortest_s = longest_s - 0.5;
-    agreement_s = 1.2 * longest_s;
+void configure_heartbeats(const Settings& settings, std::size_t member_count,
+                          Detection& detection) {
+  double max_silence_s = settings.number("misses") * settings.number("interval");
+  double min_silence_s = max_silence_s - settings.number("interval");
+  double agreement_s = settings.number_or("agreement", 0.0);
+  const bool use_corosync_defaults = settings.at("interval").is_default &&
+                                     settings.at("misses").is_default && !settings.has("agreement");
+  if (use_corosync_defaults) {
+    // Defaults of `token`, `token_coefficient` and `consensus` in corosync.conf(5). Corosync 3.1.7
+    // waits out both timeouts in full. The token passes at least twice a second: with two members,
+    // detection was measured at 6.05 to 6.58 s.
+    const double extra_members = std::max(0.0, static_cast<double>(member_count) - 2.0);
+    max_silence_s = 3.0 + 0.65 * extra_members;
+    min_silence_s = max_silence_s - 0.5;
+    agreement_s = 1.2 * max_silence_s;
   }
   detection.by_peers = true;
-  detection.soonest_s = shortest_s + agreement_s;
-  take_same(between(shortest_s + agreement_s, longest_s + agreement_s), deterministic(0.0),
-            detection);
-  if (s.has("process_ends")) {
-    detection.notice[0][static_cast<std::size_t>(Looks::refused)] = s.law("process_ends");
+  detection.min_detection_s = min_silence_s + agreement_s;
+  set_common_delays(uniform_or_fixed(min_silence_s + agreement_s, max_silence_s + agreement_s),
+                    deterministic(0.0), detection);
+  if (settings.has("process_ends")) {
+    detection.detection_delays[0][static_cast<std::size_t>(ObservedSign::refused)] =
+        settings.distribution("process_ends");
   }
 }
 
 }  // namespace
 
-Detection detection_of(const Settings& group, std::size_t members) {
+Detection detection_of(const Settings& group, std::size_t member_count) {
   Detection detection;
-  const std::string& how = group.chosen("detection");
-  const Settings& s = group.record("detection").record(how);
-  const LawPtr at_once = deterministic(0.0);
-  if (how == "perfect") {
-    detection.perfect = true;
-    take_same(at_once, at_once, detection);
-  } else if (how == "health_check") {
-    take_health_check(s, detection);
-    if (s.has("observed_errors")) {
-      detection.errors = static_cast<int>(s.number("observed_errors"));
-      detection.cycle_s.fill(0.0);  // errors come at any moment between two checks
+  const std::string& method = group.chosen_key("detection");
+  const Settings& settings = group.map("detection").map(method);
+  const DistributionPtr zero_delay = deterministic(0.0);
+  if (method == "perfect") {
+    detection.is_perfect = true;
+    set_common_delays(zero_delay, zero_delay, detection);
+  } else if (method == "health_check") {
+    configure_health_check(settings, detection);
+    if (settings.has("observed_errors")) {
+      detection.error_limit = static_cast<int>(settings.number("observed_errors"));
+      detection.check_cycle_s.fill(0.0);  // requests fail at any point of the check cycle
     }
-  } else if (how == "passive" && members == 1) {
+  } else if (method == "passive" && member_count == 1) {
     // "If there is only a single server in a group, max_fails, fail_timeout … are ignored"
-    // (ngx_http_upstream_module): it is asked each time.
-    detection.perfect = true;
-    take_same(at_once, at_once, detection);
+    // (ngx_http_upstream_module), so that server gets every request.
+    detection.is_perfect = true;
+    set_common_delays(zero_delay, zero_delay, detection);
     return detection;
-  } else if (how == "passive") {
-    take_passive(s, group.number("connect_timeout"), group.number("gives_up_after"), detection);
-  } else if (how == "vrrp") {
-    take_vrrp(s, members, detection);
-  } else if (how == "heartbeat") {
-    take_heartbeats(s, members, detection);
-  } else if (how == "dns") {
-    const LawPtr after = s.law("after");
-    const double ttl_s = s.number("ttl");
-    take_same(
-        after->cv() > 0 ? spread(after, ttl_s) : uniform(after->mean(), after->mean() + ttl_s),
-        uniform(0.0, ttl_s), detection);
+  } else if (method == "passive") {
+    configure_passive(settings, group.number("connect_timeout"), group.number("gives_up_after"),
+                      detection);
+  } else if (method == "vrrp") {
+    configure_vrrp(settings, member_count, detection);
+  } else if (method == "heartbeat") {
+    configure_heartbeats(settings, member_count, detection);
+  } else if (method == "dns") {
+    const DistributionPtr update_delay = settings.distribution("after");
+    const double ttl_s = settings.number("ttl");
+    set_common_delays(update_delay->cv() > 0
+                          ? with_jitter(update_delay, ttl_s)
+                          : uniform(update_delay->mean(), update_delay->mean() + ttl_s),
+                      uniform(0.0, ttl_s), detection);
   } else {
-    take_same(s.law("down"), s.law("up"), detection);
+    set_common_delays(settings.distribution("down"), settings.distribution("up"), detection);
   }
-  if (detection.errors) {
-    // A refusal tells at once; silence when the connection times out, a hang when the client does.
-    detection.error_takes_s[static_cast<std::size_t>(Looks::silent)] =
+  if (detection.error_limit) {
+    // A refused request fails at once; others wait for the connect or the client timeout.
+    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::silent)] =
         group.number("connect_timeout");
-    detection.error_takes_s[static_cast<std::size_t>(Looks::hangs)] =
+    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::hangs)] =
         group.number("gives_up_after");
   }
-  if (how == "health_check" && s.number("observed_layer") < 7) {  // both accept connections
-    detection.error_takes_s[static_cast<std::size_t>(Looks::hangs)] =
-        detection.error_takes_s[static_cast<std::size_t>(Looks::errors)] =
+  // At layer 4, members that hang or answer with errors still accept connections.
+  if (method == "health_check" && settings.number("observed_layer") < 7) {
+    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::hangs)] =
+        detection.request_failure_s[static_cast<std::size_t>(ObservedSign::errors)] =
             std::numeric_limits<double>::infinity();
   }
   return detection;
 }
 
-// ---- What is seen ----------------------------------------------------------------------------
+// ---- Observed signs ----
 
 namespace {
 
-/// Of two failures at once: what is seen at all tells more than what is hidden, a process that is
-/// gone more than one that errs, and one that hangs takes longest.
-bool worse(Looks a, Looks b) {
-  const auto rank = [](Looks looks) {
-    return looks == Looks::hidden ? 0 : looks == Looks::errors ? 1 : looks == Looks::hangs ? 3 : 2;
+/// Returns true if sign `a` is observed rather than `b` when both failures are present. From
+/// highest to lowest: a hang (the slowest to detect), a stopped process, errors, hidden.
+bool takes_precedence(ObservedSign a, ObservedSign b) {
+  const auto rank = [](ObservedSign sign) {
+    return sign == ObservedSign::hidden   ? 0
+           : sign == ObservedSign::errors ? 1
+           : sign == ObservedSign::hangs  ? 3
+                                          : 2;
   };
   return rank(a) > rank(b);
 }
 
 }  // namespace
 
-NoticeClock::NoticeClock(const std::string& name, const std::array<LawId, kLooks>& laws,
-                         ModelBuilder& model) {
-  bool differ = false;
-  for (std::size_t k = 0; k < kLooks; ++k) {
-    if (laws[k] == kNone<LawId>) continue;
-    const Law& law = model.law(laws[k]);
-    // Without memory it is the same to begin anew, and needs fewer states.
-    if (law.memoryless_rate() || !std::isfinite(law.mean())) continue;
-    mean_s_[k] = law.mean();
-    differ = differ || laws[k] != laws[0];
+DetectionClock::DetectionClock(const std::string& name,
+                               const std::array<DistributionId, kSignCount>& delays,
+                               ModelBuilder& model) {
+  bool delays_differ = false;
+  for (std::size_t k = 0; k < kSignCount; ++k) {
+    if (delays[k] == kNone<DistributionId>) continue;
+    const Distribution& delay = model.distribution(delays[k]);
+    // For a memoryless delay, restarting the timer is equivalent and needs fewer states.
+    if (delay.memoryless_rate() || !std::isfinite(delay.mean())) continue;
+    mean_delay_s_[k] = delay.mean();
+    delays_differ = delays_differ || delays[k] != delays[0];
   }
-  if (differ) began_ = model.cell({name + "/began", 0, static_cast<int>(kLooks), 0});
+  if (delays_differ)
+    initial_sign_ = model.add_cell({name + "/began", 0, static_cast<int>(kSignCount), 0});
 }
 
-void NoticeClock::begins(Context& context) const {
-  if (began_ != kNone<CellId>) context.set(began_, 0);
+void DetectionClock::on_started(Context& context) const {
+  if (initial_sign_ != kNone<CellId>) context.set(initial_sign_, 0);
 }
 
-bool NoticeClock::goes_on(Context& context, TimerId notice, int was, int looks) const {
-  const double now_s = mean_s_[static_cast<std::size_t>(looks)];
-  if (!context.pending(notice) || !(now_s > 0)) return false;
-  const int began =
-      began_ == kNone<CellId> || context.cell(began_) == 0 ? was : context.cell(began_) - 1;
-  const double then_s = mean_s_[static_cast<std::size_t>(began)];
-  if (!(then_s > 0)) return false;
-  if (began_ != kNone<CellId>) context.set(began_, began + 1);
-  context.speed(notice, then_s / now_s);
+bool DetectionClock::try_rescale(Context& context, TimerId timer, int old_sign, int sign) const {
+  const double new_mean_s = mean_delay_s_[static_cast<std::size_t>(sign)];
+  if (!context.is_pending(timer) || !(new_mean_s > 0)) return false;
+  const int initial_sign = initial_sign_ == kNone<CellId> || context.cell(initial_sign_) == 0
+                               ? old_sign
+                               : context.cell(initial_sign_) - 1;
+  const double initial_mean_s = mean_delay_s_[static_cast<std::size_t>(initial_sign)];
+  if (!(initial_mean_s > 0)) return false;
+  if (initial_sign_ != kNone<CellId>) context.set(initial_sign_, initial_sign + 1);
+  context.set_speed(timer, initial_mean_s / new_mean_s);
   return true;
 }
 
-Sight::Sight(const CompiledGroup::Member& member, const Detection& detection) {
+SignClassifier::SignClassifier(const CompiledGroup::Member& member, const Detection& detection) {
   if (member.component == nullptr) return;
   component_ = member.component->id;
-  powered_ = member.component->powered;
-  host_ = member.component->host;
-  tracks_ = detection.tracks.has_value();
+  domains_up_ = member.component->domains_up;
+  host_usable_ = member.component->host_usable;
+  has_tracked_script_ = detection.tracked_modes.has_value();
   for (const CompiledMode& mode : member.component->modes) {
-    using Shows = CompiledMode::Shows;
-    if (mode.shows == Shows::mute) {
-      mute_.push_back(mode.id);
+    using FailureSign = CompiledMode::FailureSign;
+    if (mode.sign == FailureSign::mute) {
+      mute_modes_.push_back(mode.id);
       continue;
     }
-    if (mode.capacity_factor < 1.0 || !mode.strikes.empty()) continue;
-    Looks looks = mode.shows == Shows::refused  ? Looks::refused
-                  : mode.shows == Shows::errors ? Looks::errors
-                  : mode.shows == Shows::hangs  ? Looks::hangs
-                                                : Looks::silent;
-    if (detection.tracks && looks != Looks::silent) {
-      const auto& tracks = *detection.tracks;
-      const bool tracked = std::find(tracks.begin(), tracks.end(), mode.like) != tracks.end();
-      looks = tracked ? Looks::released : Looks::hidden;
+    if (mode.capacity_factor < 1.0 || !mode.common_cause_mode.empty()) continue;
+    ObservedSign sign = mode.sign == FailureSign::refused  ? ObservedSign::refused
+                        : mode.sign == FailureSign::errors ? ObservedSign::errors
+                        : mode.sign == FailureSign::hangs  ? ObservedSign::hangs
+                                                           : ObservedSign::silent;
+    if (detection.tracked_modes && sign != ObservedSign::silent) {
+      const auto& tracked_modes = *detection.tracked_modes;
+      const bool tracked = std::find(tracked_modes.begin(), tracked_modes.end(),
+                                     mode.behaves_like) != tracked_modes.end();
+      sign = tracked ? ObservedSign::released : ObservedSign::hidden;
     }
-    rows_.push_back({mode.id, looks});
+    mode_signs_.push_back({mode.id, sign});
     modes_.push_back(mode.id);
   }
 }
 
-Looks Sight::looks(const Reading& reading, bool usable) const {
-  if (usable || component_ == kNone<ComponentId>) return Looks::silent;
-  for (const SignalId beneath : {powered_, host_}) {
-    if (beneath != kNone<SignalId> && !reading.value(beneath)) return Looks::silent;
+ObservedSign SignClassifier::classify(const StateView& state, bool usable) const {
+  if (usable || component_ == kNone<ComponentId>) return ObservedSign::silent;
+  for (const SignalId signal : {domains_up_, host_usable_}) {
+    if (signal != kNone<SignalId> && !state.value(signal)) return ObservedSign::silent;
   }
-  bool any = false;
-  Looks looks = tracks_ ? Looks::hidden : Looks::refused;  // a store that it needs is away
-  for (const Row& row : rows_) {
-    if (!reading.failed(row.mode)) continue;
-    if (row.looks == Looks::silent) return Looks::silent;
-    if (!any || worse(row.looks, looks)) looks = row.looks;
-    any = true;
+  bool any_failed = false;
+  // The sign if no mode of the member has failed, but a dependency such as a store is down.
+  ObservedSign sign = has_tracked_script_ ? ObservedSign::hidden : ObservedSign::refused;
+  for (const ModeSign& mode_sign : mode_signs_) {
+    if (!state.has_failed(mode_sign.mode)) continue;
+    if (mode_sign.sign == ObservedSign::silent) return ObservedSign::silent;
+    if (!any_failed || takes_precedence(mode_sign.sign, sign)) sign = mode_sign.sign;
+    any_failed = true;
   }
-  return looks;
+  return sign;
 }
 
-std::vector<SignalId> Sight::beneath() const {
+std::vector<SignalId> SignClassifier::infrastructure_signals() const {
   std::vector<SignalId> signals;
-  for (const SignalId signal : {powered_, host_}) {
+  for (const SignalId signal : {domains_up_, host_usable_}) {
     if (signal != kNone<SignalId>) signals.push_back(signal);
   }
   return signals;
 }
 
-bool Sight::mute(const Reading& reading) const {
-  return std::any_of(mute_.begin(), mute_.end(), [&](ModeId mode) { return reading.failed(mode); });
+bool SignClassifier::is_mute(const StateView& state) const {
+  return std::any_of(mute_modes_.begin(), mute_modes_.end(),
+                     [&](ModeId mode) { return state.has_failed(mode); });
 }
 
 }  // namespace nines

@@ -1,7 +1,7 @@
-// Detection: how long it takes until a failed member is noticed, and one that is well again.
+// Failure detection: the delays until a failed member is marked down, and marked up again.
 //
-// No event is spent on a check, an advertisement or a heartbeat: each delay is drawn from the law
-// that the checks would give, with the phase of the last one before the fault uniform.
+// Individual checks, advertisements and heartbeats are not simulated. Each delay is drawn from the
+// distribution that they would produce if the fault falls uniformly between two of them.
 #pragma once
 
 #include <array>
@@ -12,161 +12,166 @@
 
 namespace nines {
 
-/// How a member that does not serve looks to those who watch it.
-enum class Looks : unsigned char {
+/// How a member that is not serving appears to its health checks or peers.
+enum class ObservedSign : unsigned char {
   refused,
   hangs,
   silent,
-  released,  ///< it says itself that it is out of service: a tracked script has told it
-  errors,    ///< it answers, with errors
-  hidden,    ///< as if all were well: what fails is not what is watched
+  released,  ///< the member gives up its VRRP address, because a tracked script has failed
+  errors,    ///< the member answers, but with errors
+  hidden,    ///< the member appears healthy, because the failure is not monitored
 };
-inline constexpr std::size_t kLooks = 6;
-inline constexpr int kFalseAlarm = kLooks;     ///< beside them: nothing had failed
-inline constexpr int kAnnounced = kLooks + 1;  ///< nor had it, and it said that it would leave
+inline constexpr std::size_t kSignCount = 6;
+inline constexpr int kFalseAlarm = kSignCount;  ///< extra sign value: marked down without a failure
+inline constexpr int kAnnounced = kSignCount + 1;  ///< extra sign: drained with notice
 
 /// A health check (HAProxy Configuration Manual, `check`; Kubernetes, `readinessProbe`).
 struct HealthCheck {
   double interval_s = 2.0;
-  double fast_s = 2.0;     ///< after a first failure, or a first success of a member that is down
-  double down_s = 2.0;     ///< while it is down
-  double timeout_s = 2.0;  ///< for an answer
-  double connect_s = 2.0;  ///< for a connection
+  double fast_interval_s = 2.0;  ///< after a first failure, or a first success while marked down
+  double down_interval_s = 2.0;  ///< while the member is marked down
+  double timeout_s = 2.0;        ///< time to wait for an answer
+  double connect_timeout_s = 2.0;
   int fall = 3;
   int rise = 2;
   int layer = 7;
-  bool paced_by_start = false;  ///< checks start at fixed instants, not an interval after the last
-  double errs = 0.0;            ///< probability that a check of a member that is well fails
-  /// Who watches a process or a host itself is quicker, or slower, than any check; null: nobody.
-  LawPtr process_ends = nullptr;
-  LawPtr host_is_lost = nullptr;
+  bool paced_by_start = false;  ///< intervals run from the start of a check, not from its end
+  double false_failure_probability = 0.0;  ///< per check of a healthy member
+  /// Detection delays of a supervisor that watches the process or the host; null: checks detect it.
+  DistributionPtr process_exit_delay = nullptr;
+  DistributionPtr host_loss_delay = nullptr;
 
-  /// How long a check takes to fail.
-  double lasts(Looks looks) const;
-  /// From a fault until the member is marked down; null: it never is.
-  LawPtr notice(Looks looks) const;
-  /// From the end of a fault until the member is marked up. Drawn with how far the present cycle
-  /// has come, from 0 to 1, it is the time that is left of it.
-  LawPtr back(Looks looks) const;
-  /// While it is down: from the end of one failed check to that of the next.
-  double cycle_s(Looks looks) const { return rests_s(looks) + lasts(looks); }
-  /// From when all is well until `fall` checks in a row have erred; null: they never do.
-  LawPtr false_alarm() const;
-  /// From a false alarm until the member is marked up.
-  LawPtr back_after_false_alarm() const;
+  double failed_check_duration_s(ObservedSign sign) const;
+  /// Returns the time from a fault until the member is marked down; null if it never is.
+  DistributionPtr detection_delay(ObservedSign sign) const;
+  /// Returns the time from the end of a fault until the member is marked up. Its quantile at the
+  /// elapsed fraction of the current check cycle corresponds to the time left in that cycle.
+  DistributionPtr recovery_delay(ObservedSign sign) const;
+  /// Returns the time between the ends of two failed checks of a member that is marked down.
+  double check_cycle_s(ObservedSign sign) const {
+    return check_gap_s(sign) + failed_check_duration_s(sign);
+  }
+  /// Returns the time until `fall` checks in a row fail on a healthy member; null if they never do.
+  DistributionPtr time_to_false_alarm() const;
+  /// Returns the time from a false alarm until the member is marked up.
+  DistributionPtr false_alarm_duration() const;
 
  private:
-  double rests_s(Looks looks) const;  ///< between two checks of a member that is down
+  double check_gap_s(ObservedSign sign) const;  ///< idle time between checks while marked down
 };
 
-/// The virtual router redundancy protocol (RFC 3768, RFC 5798) as keepalived speaks it.
+/// The Virtual Router Redundancy Protocol (RFC 3768, RFC 5798), as keepalived implements it.
 struct Vrrp {
-  double advertisement_s = 1.0;
+  double advertisement_interval_s = 1.0;
   int version = 2;
   double script_interval_s = 1.0;
   int script_fall = 1;
 
-  /// Section 6.1 of either RFC: (256 - priority) / 256 s, in version 3 of an advertisement.
+  /// Returns (256 - priority) / 256, in seconds (v2) or advertisement intervals (v3); section 6.1.
   double skew_s(double priority) const;
-  /// From the death of the master until a backup of that priority takes over.
-  LawPtr notice(double priority) const;
-  /// From a failure that a tracked script sees until it does so.
-  LawPtr release(double priority) const;
-  /// From the start of a router until it becomes master, hearing nobody that it must heed.
-  double master_down_s(double priority) const { return 3 * advertisement_s + skew_s(priority); }
-};
-
-/// The detection of a group, as compiled.
-struct Detection {
-  bool perfect = false;
-  /// The members watch one another, over the network between them; else those before them in the
-  /// chain do.
-  bool by_peers = false;
-  /// By watching member, where it matters who watches, else one row. Null: never noticed.
-  std::vector<std::array<LawPtr, kLooks>> notice;
-  std::array<LawPtr, kLooks> back;
-  /// By how the failure looked: a member that is marked down is checked, or tried, in cycles of
-  /// that length since then, and `back` is what is left of one. 0: at any moment.
-  std::array<double, kLooks> cycle_s{};
-  LawPtr left_out;  ///< from when it is marked down until a request tries it; null: checks do
-  /// Requests that fail mark a member down: how many; none: nobody counts them. And by how the
-  /// failure looks, how long it is until a request has failed; infinite: such ones are not counted.
-  std::optional<int> errors;
-  std::array<double, kLooks> error_takes_s{};
-  LawPtr false_alarm;  ///< null: none
-  LawPtr back_after_false_alarm;
-  double soonest_s = 0.0;  ///< of heartbeats: before that no silence is noticed
-  /// Of VRRP: by member, how long it listens before it takes over when it returns.
-  std::vector<double> listens_s;
-  /// Up to so long later: a tracked script must have succeeded first.
-  double until_script_s = 0.0;
-  bool preempts = false;
-  /// Of VRRP: the failure modes that a tracked script sees; other failures that leave the host
-  /// alive stay hidden. None: any failure ends the advertisements.
-  std::optional<std::vector<std::string>> tracks;
-  std::vector<double> priorities;
-
-  const LawPtr& notice_by(std::size_t watcher, Looks looks) const {
-    return notice[notice.size() == 1 ? 0 : watcher][static_cast<std::size_t>(looks)];
+  /// Returns the time from the master's failure until a backup with `priority` takes over.
+  DistributionPtr detection_delay(double priority) const;
+  /// Returns the time from a failure that a tracked script detects until the backup takes over.
+  DistributionPtr script_detection_delay(double priority) const;
+  /// Returns the time for which a starting router listens for a master before it becomes master.
+  double master_down_s(double priority) const {
+    return 3 * advertisement_interval_s + skew_s(priority);
   }
 };
 
-/// The key `detection`.
-Parameter detection_key();
-/// What a group of so many members says.
-Detection detection_of(const Settings& group, std::size_t members);
-/// Whether a group's detection is by its members themselves: VRRP or heartbeats.
-bool detects_by_peers(const Settings& group);
-bool detects_perfectly(const Settings& group);
-/// Whether members are marked down by the requests that fail.
-bool counts_errors(const Settings& group);
-/// From a fault until so many requests have failed that come at that rate: Poisson arrivals.
-LawPtr after_errors(int errors, double rate_per_s, double takes_s);
+/// A group's `detection` settings, compiled into delay distributions by `ObservedSign`.
+struct Detection {
+  bool is_perfect = false;
+  /// True if the members monitor one another over the network between them. False if the previous
+  /// group on the request path monitors them.
+  bool by_peers = false;
+  /// Indexed by observing member (one row if all are alike), then by sign. Null: never detected.
+  std::vector<std::array<DistributionPtr, kSignCount>> detection_delays;
+  std::array<DistributionPtr, kSignCount> recovery_delays;
+  /// By sign: the period at which a member that is marked down is checked or retried, so that its
+  /// recovery is detected in step with that cycle. 0: recovery is independent of the cycle.
+  std::array<double, kSignCount> check_cycle_s{};
+  /// How long a member stays marked down before a request retries it. Null: checks mark it up.
+  DistributionPtr ejection_time;
+  /// `error_limit` failed requests mark a member down; nullopt: they are not counted. By sign, a
+  /// request takes `request_failure_s` to fail; infinity: failures with that sign are not counted.
+  std::optional<int> error_limit;
+  std::array<double, kSignCount> request_failure_s{};
+  DistributionPtr time_to_false_alarm;  ///< null: no false alarms
+  DistributionPtr false_alarm_duration;
+  /// With heartbeats: the shortest time in which silence is detected.
+  double min_detection_s = 0.0;
+  /// With VRRP, by member: how long a returning member listens before it becomes master.
+  std::vector<double> master_down_s;
+  /// Longest extra delay of a returning VRRP member, whose tracked script must succeed first.
+  double max_script_delay_s = 0.0;
+  bool preempts = false;
+  /// With VRRP: the failure modes that a tracked script detects. Other failures that leave the host
+  /// alive stay hidden. nullopt: any failure stops the advertisements.
+  std::optional<std::vector<std::string>> tracked_modes;
+  std::vector<double> priorities;
 
-/// Lets the notice of a failure go on while the failure changes its look: what has been counted, of
-/// checks or heartbeats, stays counted.
-class NoticeClock {
- public:
-  NoticeClock() = default;
-  /// `laws`: by look, until it is noticed; none: it never is.
-  NoticeClock(const std::string& name, const std::array<LawId, kLooks>& laws, ModelBuilder& model);
-  /// The timer has been started for how the failure looks now.
-  void begins(Context& context) const;
-  /// It began while the failure looked as it `was`, or even before. What is left of it becomes
-  /// shorter or longer in proportion. False: it must begin anew.
-  bool goes_on(Context& context, TimerId notice, int was, int looks) const;
-
- private:
-  std::array<double, kLooks> mean_s_{};
-  CellId began_ = kNone<CellId>;  ///< 0: as it looks now, else how it looked, from 1; none: unused
+  const DistributionPtr& detection_delay(std::size_t observer, ObservedSign sign) const {
+    return detection_delays[detection_delays.size() == 1 ? 0 : observer]
+                           [static_cast<std::size_t>(sign)];
+  }
 };
 
-/// Tells from the state how a member looks.
-class Sight {
+/// Declares the `detection` key of a group.
+Parameter detection_key();
+Detection detection_of(const Settings& group, std::size_t member_count);
+/// Returns true if the members monitor one another, by VRRP or heartbeats.
+bool detects_by_peers(const Settings& group);
+bool detects_perfectly(const Settings& group);
+bool counts_failed_requests(const Settings& group);
+/// Returns the time from a fault until `error_limit` requests have failed, with Poisson arrivals.
+DistributionPtr time_to_error_limit(int error_limit, double rate_per_s, double request_failure_s);
+
+/// Keeps a running detection timer's progress when the failure changes its observed sign, because
+/// failed checks and missed heartbeats stay counted.
+class DetectionClock {
  public:
-  Sight() = default;
-  Sight(const CompiledGroup::Member& member, const Detection& detection);
-  /// Of a member that does not serve; `usable`: it is only cut off.
-  Looks looks(const Reading& reading, bool usable) const;
-  /// Its heartbeats have stopped though it serves on.
-  bool mute(const Reading& reading) const;
-  /// The modes that matter here, for whoever must wake.
-  const std::vector<ModeId>& modes() const { return modes_; }
-  const std::vector<ModeId>& mute_modes() const { return mute_; }
-  std::vector<SignalId> beneath() const;  ///< its power and its host, where it has them
+  DetectionClock() = default;
+  /// `delays` holds the detection delay by sign; kNone if that sign is never detected.
+  DetectionClock(const std::string& name, const std::array<DistributionId, kSignCount>& delays,
+                 ModelBuilder& model);
+  /// Records that the detection timer was just started for the current sign.
+  void on_started(Context& context) const;
+  /// Scales the rest of the running `timer` in proportion to the mean delay of the new `sign`.
+  /// Returns false if the caller must restart the timer instead.
+  bool try_rescale(Context& context, TimerId timer, int old_sign, int sign) const;
 
  private:
-  struct Row {
+  std::array<double, kSignCount> mean_delay_s_{};
+  CellId initial_sign_ = kNone<CellId>;  ///< 1 + the sign at timer start; 0: sign not changed
+};
+
+/// Derives a member's `ObservedSign` from the state of its failure modes, domains and host.
+class SignClassifier {
+ public:
+  SignClassifier() = default;
+  SignClassifier(const CompiledGroup::Member& member, const Detection& detection);
+  /// Returns the sign of a member that is not serving. `usable` means that it is only unreachable.
+  ObservedSign classify(const StateView& state, bool usable) const;
+  bool is_mute(const StateView& state) const;
+  /// Returns the failure modes that affect the sign, for reactions that must watch them.
+  const std::vector<ModeId>& modes() const { return modes_; }
+  const std::vector<ModeId>& mute_modes() const { return mute_modes_; }
+  /// Returns the signals of the member's domains (such as power) and host, if it has them.
+  std::vector<SignalId> infrastructure_signals() const;
+
+ private:
+  struct ModeSign {
     ModeId mode{};
-    Looks looks{};
+    ObservedSign sign{};
   };
-  ComponentId component_ = kNone<ComponentId>;  ///< none: the member is a group
-  SignalId powered_ = kNone<SignalId>;
-  SignalId host_ = kNone<SignalId>;
-  bool tracks_ = false;
-  std::vector<Row> rows_;
+  ComponentId component_ = kNone<ComponentId>;  ///< kNone: the member is a group
+  SignalId domains_up_ = kNone<SignalId>;
+  SignalId host_usable_ = kNone<SignalId>;
+  bool has_tracked_script_ = false;
+  std::vector<ModeSign> mode_signs_;
   std::vector<ModeId> modes_;
-  std::vector<ModeId> mute_;
+  std::vector<ModeId> mute_modes_;
 };
 
 }  // namespace nines

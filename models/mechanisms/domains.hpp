@@ -1,4 +1,4 @@
-// What a failure domain does to its members: it masks them, or strikes them.
+// Failure domains: restarts of their members after an outage, and common-cause failures.
 #pragma once
 
 #include <vector>
@@ -7,14 +7,14 @@
 
 namespace nines {
 
-/// Adds the restart of a component when the last of its domains returns.
-void compile_mask(const CompiledComponent& member, ModelBuilder& model);
+/// Adds a reaction that restarts `member` when all of its domains are up again.
+void compile_domain_restart(const CompiledComponent& member, ModelBuilder& model);
 
-/// Adds what a striking mode does to one member of its domain: if the member is up at that instant
-/// it fails in the mode of that name, with a repair of its own. Nothing if it has no such mode.
-/// Independent shocks of this kind make the Marshall-Olkin law (Marshall, Olkin, "A multivariate
-/// exponential distribution", JASA 62, 1967) and, with one shock for all, the beta-factor model.
-void compile_strike(const CompiledMode& shock, const std::string& shock_name,
-                    const CompiledComponent& member, ModelBuilder& model);
+/// Adds the effect of a domain's `shock` on one member. If the member is up, it fails in the mode
+/// that the shock names (if it has that mode) and needs its own repair. Independent shocks give the
+/// Marshall-Olkin distribution (Marshall and Olkin, "A multivariate exponential distribution", JASA
+/// 62, 1967); a single shock for all members gives the beta-factor model.
+void compile_common_cause_failure(const CompiledMode& shock, const std::string& shock_name,
+                                  const CompiledComponent& member, ModelBuilder& model);
 
 }  // namespace nines

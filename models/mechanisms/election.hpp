@@ -1,4 +1,4 @@
-// Elections: who leads a group that decides by majority, and for how long nobody does.
+// Leader election in a quorum group: which member leads, and for how long there is no leader.
 #pragma once
 
 #include <memory>
@@ -11,43 +11,49 @@ namespace nines {
 struct ElectionPlan {
   struct Member {
     SignalId usable{};
-    CellId leads{};
-    SignalId stays = kNone<SignalId>;          ///< false: it is to leave; none: it never is
-    int votes = 1;                             ///< none: it does not stand, either
-    std::vector<SignalId> reach;               ///< by member; empty: all reach one another
-    SignalId reach_witness = kNone<SignalId>;  ///< none: always
+    CellId is_leader{};
+    /// False during a planned stop; kNone: no planned stops.
+    SignalId not_leaving = kNone<SignalId>;
+    int votes = 1;                                 ///< a member with 0 votes cannot be a candidate
+    std::vector<SignalId> can_reach;               ///< by member; kNone or empty: always reachable
+    SignalId can_reach_witness = kNone<SignalId>;  ///< kNone: always reachable
   };
   std::vector<Member> members;
-  int majority = 1;                    ///< of the votes
-  SignalId witness = kNone<SignalId>;  ///< one more vote; none: there is none
-  CellId electing{};                   ///< 0 while an election is on its way
-  CellId votes = kNone<CellId>;  ///< 0 while nobody leads or could win; none: the members tell
-  CellId stage{};                ///< of Raft
-  TimerId timer{};
-  TimerId step_down = kNone<TimerId>;  ///< none: a leader without a majority is gone at once
-  LawId steps_down = kNone<LawId>;
-  /// From a leader that steps down for planned work to the next; none: it hands over at once.
-  LawId handover = kNone<LawId>;
-  LawId takes = kNone<LawId>;  ///< from no leader to the next; none: Raft, as follows
-  LawId silence{};             ///< of a leader, up to the least time-out
-  LawId silence_again{};       ///< after a split vote, the same
-  LawId waited{};              ///< until the next time-out where there has been no leader for long
-  /// By how many could win, from 1: the rest of the least time-out.
-  std::vector<LawId> wins;    ///< given that nobody else follows within the window
-  std::vector<LawId> splits;  ///< given that somebody does
+  int majority_votes = 1;
+  SignalId witness_usable = kNone<SignalId>;  ///< adds one vote; kNone: no witness
+  CellId not_electing{};                      ///< 0 while an election is in progress
+  /// 0 while there is no leader and no member could win; kNone: not tracked.
+  CellId has_majority = kNone<CellId>;
+  CellId stage{};  ///< a `LeaderElection::Stage`
+  TimerId election_timer{};
+  /// Runs while the leader has no majority; kNone: such a leader steps down at once.
+  TimerId step_down_timer = kNone<TimerId>;
+  DistributionId step_down_delay = kNone<DistributionId>;
+  /// Time without a leader when the leader steps down for maintenance; kNone: no gap.
+  DistributionId handover_time = kNone<DistributionId>;
+  /// Total time without a leader. kNone: simulate Raft's timeouts with the delays below.
+  DistributionId election_time = kNone<DistributionId>;
+  DistributionId min_timeout_delay{};  ///< from a leader's failure to the earliest timeout
+  DistributionId retry_delay{};        ///< from a split vote to the earliest timeout
+  DistributionId residual_timeout{};   ///< until the next timeout, after a long time with no leader
+  /// Indexed by the number of candidates - 1. The delays run from the earliest possible timeout
+  /// until the first candidate times out.
+  std::vector<DistributionId> win_delays;    ///< if no second candidate is within the vote window
+  std::vector<DistributionId> split_delays;  ///< if a second candidate splits the vote
   std::vector<double> split_probability;
-  MeasureId begun{}, done{}, failed{}, split{}, leader_failed{};
-  MeasureId handed_over = kNone<MeasureId>;
+  MeasureId elections_started{}, elections_won{}, elections_abandoned{}, split_votes{},
+      leader_failures{};
+  MeasureId switchovers = kNone<MeasureId>;
 };
 
-/// Elects a leader. Whether that serves is a matter of gates: while it has as many as a write
-/// needs.
+/// Returns the reaction that elects a leader. Gates decide separately whether the leader has a
+/// write quorum.
 ///
-/// A leader is gone when it is not usable, and steps down when it has been without a majority,
-/// itself among the usable members that it reaches, for an election time-out (Ongaro, "Consensus:
-/// Bridging Theory and Practice", 2014, section 6.2). While none is, and somebody could win, an
-/// election is on its way. A leader that is to leave steps down for a member that could win, as
-/// leadership transfer does (section 3.10).
-std::unique_ptr<const Reaction> election(ElectionPlan plan);
+/// A leader loses its role at once when it is not usable, and steps down after an election timeout
+/// without a majority of usable, reachable voters (Ongaro, "Consensus: Bridging Theory and
+/// Practice", 2014, section 6.2). An election runs while no leader has a majority and some member
+/// could win. Before a planned stop, the leader transfers leadership to a member that could win
+/// (section 3.10).
+std::unique_ptr<const Reaction> make_election(ElectionPlan plan);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Experiments: faults on purpose, with a hypothesis that must hold while they last.
+// Chaos experiments: faults injected on purpose, with a hypothesis that must hold while they last.
 #pragma once
 
 #include <memory>
@@ -10,17 +10,17 @@
 
 namespace nines {
 
-/// The keys of an entry of `experiments`.
-std::shared_ptr<const Record> experiment_record();
-/// What is counted of them, by group.
+/// Returns the schema of an entry of `experiments`.
+std::shared_ptr<const MapSchema> experiment_schema();
+/// Returns the per-group measures of experiments.
 const std::vector<const Measure*>& experiment_measures();
 extern const Measure kExperimentsFailed;
 
-/// The failure mode that the experiment called `name` adds to each member; and what that is called.
-std::string mode_name(const std::string& experiment);
-Settings mode_by_experiment(const Settings& experiment);
+/// Returns the name of the failure mode that an experiment adds to each member of its group.
+std::string experiment_mode_name(const std::string& experiment);
+Settings experiment_mode_settings(const Settings& experiment);
 
-/// `services`: those that pass the group.
+/// Adds the experiment's reaction. The hypothesis covers `services`, which all use `group`.
 void compile_experiment(const std::string& name, CompiledGroup& group, const Settings& experiment,
                         const std::vector<const CompiledService*>& services, ModelBuilder& model);
 

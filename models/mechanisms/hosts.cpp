@@ -7,219 +7,239 @@
 namespace nines {
 namespace {
 
-class Moves final : public Reaction {
+class Rescheduler final : public Reaction {
  public:
   struct Host {
     SignalId usable{};
-    SignalId stays = kNone<SignalId>;  ///< false: it is drained
-    struct Other {                     ///< who may run on it
-      CellId on{};
-      int here = 0;  ///< what that is then
-      Room takes{};
+    SignalId not_leaving = kNone<SignalId>;  ///< false while the host is drained
+    struct Neighbour {                       ///< another component that may run on this host
+      CellId host_number{};
+      int this_host_number = 0;  ///< value of `host_number` while the neighbour is on this host
+      HostResources requests{};
     };
-    std::vector<Other> others;
-    Room room{};
+    std::vector<Neighbour> neighbours;
+    HostResources capacity{};
   };
   struct Plan {
     std::vector<Host> hosts;
-    CellId on{};  ///< number of its host, from 1; 0: evicted, it may start elsewhere
-    CellId ready{};
-    CellId lost{};  ///< its host was lost
-    TimerId eviction{};
-    TimerId starting{};
-    LawId evicted_after{};
-    LawId starts{};
-    LawId starts_elsewhere{};
-    LawId starts_new = kNone<LawId>;  ///< where scaling brings it; none: it never does
-    double fails_to_start = 0.0;
-    bool moves = true;
-    SignalId scheduler = kNone<SignalId>;
-    CellId holds = kNone<CellId>;  ///< see HostedComponent
-    std::vector<HostedComponent::Budget> budgets;
-    SignalId there = kNone<SignalId>;  ///< its group has not scaled it away
-    Room takes{};
-    CellId freed = kNone<CellId>;
-    TimerId settles = kNone<TimerId>;  ///< where it may start on a full host
-    LawId at_once{};
+    CellId host_number{};  ///< 1 + index into `hosts`; 0: evicted and waiting for a host
+    CellId is_ready{};
+    CellId placement_state{};  ///< a `PlacementState`
+    TimerId eviction_timer{};
+    TimerId start_timer{};
+    DistributionId eviction_delay{};
+    DistributionId start_time{};
+    DistributionId move_time{};
+    DistributionId scale_out_time = kNone<DistributionId>;  ///< kNone: no autoscaling
+    double start_failure_probability = 0.0;
+    bool can_move = true;
+    SignalId scheduler_up = kNone<SignalId>;
+    CellId blocks_drain = kNone<CellId>;  ///< see `HostedComponent::blocks_drain`
+    std::vector<HostedComponent::DisruptionBudget> budgets;
+    SignalId is_present = kNone<SignalId>;  ///< false while scaled in; kNone: no autoscaling
+    HostResources requests{};
+    CellId capacity_freed = kNone<CellId>;
+    TimerId initial_fit_timer = kNone<TimerId>;  ///< checks that the first host has capacity
+    DistributionId zero_delay{};
   };
-  explicit Moves(Plan plan) : plan_(std::move(plan)) {}
+  explicit Rescheduler(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& context, Wake why) const override {
-    if (plan_.there != kNone<SignalId> && !context.value(plan_.there)) {
-      give_up(context);
+    if (plan_.is_present != kNone<SignalId> && !context.value(plan_.is_present)) {
+      on_scaled_in(context);
       return;
     }
     if (why.by == Wake::By::begin) {
-      if (!stands(context)) lose(context);
-      // Scaling says who is there first; then who finds no room waits.
-      if (plan_.settles != kNone<TimerId>) context.start(plan_.settles, plan_.at_once);
+      if (!has_usable_host(context)) on_host_lost(context);
+      // Check the first host's capacity only after autoscaling has set the initial members.
+      if (plan_.initial_fit_timer != kNone<TimerId>)
+        context.start(plan_.initial_fit_timer, plan_.zero_delay);
       return;
     }
-    if (plan_.settles != kNone<TimerId> && why.is(plan_.settles) && context.cell(plan_.on) > 0 &&
-        !has_room(context, plan_.hosts[static_cast<std::size_t>(context.cell(plan_.on) - 1)])) {
-      leave(context);
+    if (plan_.initial_fit_timer != kNone<TimerId> && why.is(plan_.initial_fit_timer) &&
+        context.cell(plan_.host_number) > 0 &&
+        !fits_on(context,
+                 plan_.hosts[static_cast<std::size_t>(context.cell(plan_.host_number) - 1)])) {
+      leave_host(context);
     }
-    if (why.is(plan_.eviction)) context.set(plan_.lost, kOverdue);
-    if (why.is(plan_.starting)) {
-      const bool is_new = context.cell(plan_.lost) == kBegins;
-      const double odds[] = {1.0 - plan_.fails_to_start, plan_.fails_to_start};
-      if (is_new && plan_.fails_to_start > 0 && context.choose(odds) == 1) {
-        context.start(plan_.starting, plan_.starts_new);  // all of it once more
+    if (why.is(plan_.eviction_timer)) context.set(plan_.placement_state, kEvictionDue);
+    if (why.is(plan_.start_timer)) {
+      const bool is_new = context.cell(plan_.placement_state) == kNewStarting;
+      const double weights[] = {1.0 - plan_.start_failure_probability,
+                                plan_.start_failure_probability};
+      if (is_new && plan_.start_failure_probability > 0 && context.choose(weights) == 1) {
+        // A failed start is retried, and takes the full start-up time again.
+        context.start(plan_.start_timer, plan_.scale_out_time);
         return;
       }
-      context.set(plan_.ready, 1);
-      if (is_new) context.set(plan_.lost, kNot);
+      context.set(plan_.is_ready, 1);
+      if (is_new) context.set(plan_.placement_state, kPlaced);
     }
-    // Whoever is overdue is evicted by those who decide; if its host is back before them, it stays.
-    if (context.cell(plan_.lost) == kOverdue && decided(context) && !stands(context)) {
-      leave(context);
+    // Eviction needs the scheduler. If the host returns before the scheduler, the component stays.
+    if (context.cell(plan_.placement_state) == kEvictionDue && scheduler_is_up(context) &&
+        !has_usable_host(context)) {
+      leave_host(context);
     }
-    if (context.cell(plan_.on) == 0) {
-      move(context);
+    if (context.cell(plan_.host_number) == 0) {
+      reschedule(context);
       return;
     }
-    if (!stands(context)) {
-      lose(context);
+    if (!has_usable_host(context)) {
+      on_host_lost(context);
       return;
     }
-    if (plan_.moves && is_drained(context) && may_be_evicted(context)) {
-      leave(context);
-      move(context);
+    if (plan_.can_move && host_is_draining(context) && budgets_allow_eviction(context)) {
+      leave_host(context);
+      reschedule(context);
       return;
     }
-    const bool comes_back = plan_.holds != kNone<CellId> && waits_for_drain(context);
-    if (is_well(context) && !comes_back) return;
-    start(context, plan_.starts);
+    const bool must_restart = plan_.blocks_drain != kNone<CellId> && handle_drain_in_place(context);
+    if (is_placed(context) && !must_restart) return;
+    begin_startup(context, plan_.start_time);
   }
 
-  void declare(RandomSources& sources) const override {
+  void declare_randomness(RandomSources& sources) const override {
     sources.picks_at_random = true;
-    sources.add_duration("eviction", plan_.evicted_after);
+    sources.add_duration("eviction", plan_.eviction_delay);
     sources.add_durations("start",
-                          std::array{plan_.starts, plan_.starts_elsewhere, plan_.starts_new});
-    sources.add_chance({"failed start", plan_.fails_to_start, {plan_.starts_new}});
+                          std::array{plan_.start_time, plan_.move_time, plan_.scale_out_time});
+    sources.add_adverse_outcome(
+        {"failed start", plan_.start_failure_probability, {plan_.scale_out_time}});
   }
 
  private:
-  /// Of its host: lost, and when it was. Of a member that scaling brings: it has no host yet, or it
-  /// starts there.
-  enum Lost : unsigned char { kNot, kWaits, kOverdue, kNew, kBegins };
-  bool is_well(const Reading& r) const {
-    const int lost = r.cell(plan_.lost);
-    return lost == kNot || lost == kBegins;
+  /// After its host is lost, a component is kHostLost, then kEvictionDue after `eviction_delay`. A
+  /// member that autoscaling adds is kNewUnplaced, then kNewStarting once it has a host.
+  enum PlacementState : unsigned char {
+    kPlaced,
+    kHostLost,
+    kEvictionDue,
+    kNewUnplaced,
+    kNewStarting
+  };
+  bool is_placed(const StateView& state) const {
+    const int placement_state = state.cell(plan_.placement_state);
+    return placement_state == kPlaced || placement_state == kNewStarting;
   }
 
-  bool decided(const Reading& r) const {
-    return plan_.scheduler == kNone<SignalId> || r.value(plan_.scheduler);
+  bool scheduler_is_up(const StateView& state) const {
+    return plan_.scheduler_up == kNone<SignalId> || state.value(plan_.scheduler_up);
   }
-  /// Whether it has a host, and that is usable.
-  bool stands(const Reading& r) const {
-    const int on = r.cell(plan_.on);
-    return on > 0 && r.value(plan_.hosts[static_cast<std::size_t>(on - 1)].usable);
+  bool has_usable_host(const StateView& state) const {
+    const int host_number = state.cell(plan_.host_number);
+    return host_number > 0 &&
+           state.value(plan_.hosts[static_cast<std::size_t>(host_number - 1)].usable);
   }
 
-  static bool stays(const Reading& r, const Host& host) {
-    return host.stays == kNone<SignalId> || r.value(host.stays);
+  static bool is_not_leaving(const StateView& state, const Host& host) {
+    return host.not_leaving == kNone<SignalId> || state.value(host.not_leaving);
   }
-  /// Its host is to leave for planned work, and still runs.
-  bool is_drained(const Reading& r) const {
-    const int on = r.cell(plan_.on);
-    return on > 0 && !stays(r, plan_.hosts[static_cast<std::size_t>(on - 1)]);
+  bool host_is_draining(const StateView& state) const {
+    const int host_number = state.cell(plan_.host_number);
+    return host_number > 0 &&
+           !is_not_leaving(state, plan_.hosts[static_cast<std::size_t>(host_number - 1)]);
   }
-  /// What does not move stops on a host that is drained, as soon as its budgets allow it. Returns
-  /// whether it had stopped, and its host stays after all.
-  bool waits_for_drain(Context& context) const {
-    const bool stopped = context.cell(plan_.holds) == 0;
-    if (!is_drained(context)) {
-      context.set(plan_.holds, 1);
+  /// Stops a component that cannot move when its host is drained and its budgets allow it. Returns
+  /// true if the component was stopped and the drain is over, so that it must restart.
+  bool handle_drain_in_place(Context& context) const {
+    const bool stopped = context.cell(plan_.blocks_drain) == 0;
+    if (!host_is_draining(context)) {
+      context.set(plan_.blocks_drain, 1);
       return stopped;
     }
-    if (stopped || !may_be_evicted(context)) return false;
-    context.cancel(plan_.starting);
-    context.set(plan_.ready, 0);
-    context.set(plan_.holds, 0);
+    if (stopped || !budgets_allow_eviction(context)) return false;
+    context.cancel(plan_.start_timer);
+    context.set(plan_.is_ready, 0);
+    context.set(plan_.blocks_drain, 0);
     return false;
   }
-  /// Kubernetes 1.36, API-initiated eviction: refused where the budget would be broken. Who is not
-  /// healthy is not missed.
-  bool may_be_evicted(const Reading& r) const {
+  /// Returns true if every budget still holds without this component, as for API-initiated eviction
+  /// in Kubernetes 1.36. Evicting an unhealthy component does not lower the healthy count.
+  bool budgets_allow_eviction(const StateView& state) const {
     return std::ranges::all_of(plan_.budgets, [&](const auto& budget) {
-      const auto healthy =
-          std::ranges::count_if(budget.healthy, [&](SignalId member) { return r.value(member); });
-      const auto there =
-          std::ranges::count_if(budget.there, [&](SignalId member) { return r.value(member); });
-      const auto members =
-          budget.there.empty() ? budget.healthy.size() : static_cast<std::size_t>(there);
-      return healthy - (r.value(budget.self) ? 1 : 0) >= budget.required(members);
+      const auto healthy = std::ranges::count_if(
+          budget.healthy, [&](SignalId member) { return state.value(member); });
+      const auto present = std::ranges::count_if(
+          budget.is_present, [&](SignalId member) { return state.value(member); });
+      const auto member_count =
+          budget.is_present.empty() ? budget.healthy.size() : static_cast<std::size_t>(present);
+      return healthy - (state.value(budget.self_healthy) ? 1 : 0) >=
+             budget.min_healthy(member_count);
     });
   }
 
-  /// Others may wait for its room.
-  void leave(Context& context) const {
-    if (context.cell(plan_.on) == 0) return;
-    context.set(plan_.on, 0);
-    if (plan_.freed != kNone<CellId>) context.set(plan_.freed, 1 - context.cell(plan_.freed));
+  /// Unplaces the component, and wakes the components that wait for host capacity.
+  void leave_host(Context& context) const {
+    if (context.cell(plan_.host_number) == 0) return;
+    context.set(plan_.host_number, 0);
+    if (plan_.capacity_freed != kNone<CellId>)
+      context.set(plan_.capacity_freed, 1 - context.cell(plan_.capacity_freed));
   }
-  /// It does not exist any more.
-  void give_up(Context& context) const {
-    leave(context);
-    context.cancel(plan_.eviction);
-    context.cancel(plan_.starting);
-    context.set(plan_.lost, plan_.starts_new == kNone<LawId> ? kNot : kNew);
-    context.set(plan_.ready, 1);
+  void on_scaled_in(Context& context) const {
+    leave_host(context);
+    context.cancel(plan_.eviction_timer);
+    context.cancel(plan_.start_timer);
+    context.set(plan_.placement_state,
+                plan_.scale_out_time == kNone<DistributionId> ? kPlaced : kNewUnplaced);
+    context.set(plan_.is_ready, 1);
   }
-  bool has_room(const Reading& r, const Host& host) const {
-    if (plan_.freed == kNone<CellId>) return true;
-    Room taken = plan_.takes;
-    for (const Host::Other& other : host.others) {
-      if (r.cell(other.on) != other.here) continue;
-      for (std::size_t k = 0; k < taken.size(); ++k) taken[k] += other.takes[k];
+  bool fits_on(const StateView& state, const Host& host) const {
+    if (plan_.capacity_freed == kNone<CellId>) return true;
+    HostResources used = plan_.requests;
+    for (const Host::Neighbour& neighbour : host.neighbours) {
+      if (state.cell(neighbour.host_number) != neighbour.this_host_number) continue;
+      for (std::size_t k = 0; k < used.size(); ++k) used[k] += neighbour.requests[k];
     }
-    constexpr double kRounding = 1e-9;
-    return std::equal(taken.begin(), taken.end(), host.room.begin(),
-                      [](double t, double room) { return t <= room * (1.0 + kRounding); });
+    constexpr double kRelativeTolerance = 1e-9;
+    return std::equal(used.begin(), used.end(), host.capacity.begin(),
+                      [](double amount, double capacity) {
+                        return amount <= capacity * (1.0 + kRelativeTolerance);
+                      });
   }
 
-  void lose(Context& context) const {
-    // It is the host that is missed, not that it starts.
-    context.set(plan_.ready, 1);
-    context.cancel(plan_.starting);
-    if (!is_well(context)) return;
-    context.set(plan_.lost, kWaits);
-    if (plan_.moves) context.start(plan_.eviction, plan_.evicted_after);
+  void on_host_lost(Context& context) const {
+    // Set `is_ready`, so that the downtime is attributed to the host and not to start-up.
+    context.set(plan_.is_ready, 1);
+    context.cancel(plan_.start_timer);
+    if (!is_placed(context)) return;
+    context.set(plan_.placement_state, kHostLost);
+    if (plan_.can_move) context.start(plan_.eviction_timer, plan_.eviction_delay);
   }
 
-  void start(Context& context, LawId takes) const {
-    context.cancel(plan_.eviction);
-    context.cancel(plan_.starting);
-    context.set(plan_.lost, kNot);
-    context.set(plan_.ready, 0);
-    context.start(plan_.starting, takes);
+  void begin_startup(Context& context, DistributionId start_time) const {
+    context.cancel(plan_.eviction_timer);
+    context.cancel(plan_.start_timer);
+    context.set(plan_.placement_state, kPlaced);
+    context.set(plan_.is_ready, 0);
+    context.start(plan_.start_timer, start_time);
   }
 
-  /// To the host on which fewest others run; when there is none, or nobody to decide it, later.
-  /// Among equals at random (Kubernetes documentation 1.31, kube-scheduler: node selection).
-  void move(Context& context) const {
-    if (!decided(context)) return;
-    std::vector<int> best;
+  /// Moves the component to the eligible host with the fewest components, breaking ties at random
+  /// (Kubernetes documentation 1.31, kube-scheduler: node selection). Does nothing if there is no
+  /// such host or the scheduler is down.
+  void reschedule(Context& context) const {
+    if (!scheduler_is_up(context)) return;
+    std::vector<int> best_hosts;
     std::ptrdiff_t fewest = 0;
     for (std::size_t h = 0; h < plan_.hosts.size(); ++h) {
       const Host& host = plan_.hosts[h];
-      if (!context.value(host.usable) || !stays(context, host) || !has_room(context, host))
+      if (!context.value(host.usable) || !is_not_leaving(context, host) || !fits_on(context, host))
         continue;
-      const auto there = std::ranges::count_if(
-          host.others, [&](const auto& other) { return context.cell(other.on) == other.here; });
-      if (!best.empty() && there > fewest) continue;
-      if (there < fewest) best.clear();
-      best.push_back(static_cast<int>(h) + 1);
-      fewest = there;
+      const auto occupants = std::ranges::count_if(host.neighbours, [&](const auto& neighbour) {
+        return context.cell(neighbour.host_number) == neighbour.this_host_number;
+      });
+      if (!best_hosts.empty() && occupants > fewest) continue;
+      if (occupants < fewest) best_hosts.clear();
+      best_hosts.push_back(static_cast<int>(h) + 1);
+      fewest = occupants;
     }
-    if (best.empty()) return;
-    const std::vector<double> alike(best.size(), 1.0);
-    context.set(plan_.on, best.size() == 1 ? best[0] : best[context.choose(alike)]);
-    const bool is_new = context.cell(plan_.lost) == kNew;
-    start(context, is_new ? plan_.starts_new : plan_.starts_elsewhere);
-    if (is_new) context.set(plan_.lost, kBegins);
+    if (best_hosts.empty()) return;
+    const std::vector<double> equal_weights(best_hosts.size(), 1.0);
+    context.set(plan_.host_number,
+                best_hosts.size() == 1 ? best_hosts[0] : best_hosts[context.choose(equal_weights)]);
+    const bool is_new = context.cell(plan_.placement_state) == kNewUnplaced;
+    begin_startup(context, is_new ? plan_.scale_out_time : plan_.move_time);
+    if (is_new) context.set(plan_.placement_state, kNewStarting);
   }
 
   Plan plan_;
@@ -228,22 +248,22 @@ class Moves final : public Reaction {
 }  // namespace
 
 Parameter runs_on_key() {
-  auto record = std::make_shared<Record>();
-  record->name = "runs_on";
-  record->help =
+  auto schema = std::make_shared<MapSchema>();
+  schema->name = "runs_on";
+  schema->help =
       "Hosts, on one of which the component runs. It moves to another when its host is lost.";
-  record->parameters = {
-      names("hosts", "component", "Hosts on which the component may run.").needed(),
+  schema->parameters = {
+      names("hosts", "component", "Hosts on which the component may run.").required(),
       names("first_host", "component",
             "Host on which the component runs when a simulation begins. Default: the first of "
             "`hosts`; components of a range are on them in turn.")
-          .one(),
-      law_of_time("evicted_after",
+          .single(),
+      random_time("evicted_after",
                   "Time from the loss of the host until the component may start elsewhere.")
           .by_default("340s",
                       "Kubernetes: 40 s (node-monitor-grace-period) and 5 min (tolerationSeconds "
                       "of not-ready)"),
-      law_of_time(
+      random_time(
           "start",
           "Time to start on another host, or on the component's own host when that returns.")
           .by_default("0s", "ready as soon as it is placed"),
@@ -251,124 +271,129 @@ Parameter runs_on_key() {
                "Additional time to start on another host, where a volume is "
                "detached and attached there.")
           .by_default("0s", "it keeps nothing, as a Deployment"),
-      truth("moves",
-            "Whether the component may move to another host. `false`: it waits for "
-            "its own host, as with a local volume.")
+      boolean("moves",
+              "Whether the component may move to another host. `false`: it waits for "
+              "its own host, as with a local volume.")
           .by_default("true", "Kubernetes, Deployment"),
       names("scheduler", "group",
             "Name of the group that must be available for the component to be moved.")
-          .one(),
+          .single(),
       quantity("memory", Dimension::size, "Memory that the component takes of its host's `room`.")
           .by_default("0B", "a pod without `requests`"),
-      parameter("cpu", Type::number, "Processors that it takes, such as 0.5.")
+      parameter("cpu", ValueType::number, "Processors that it takes, such as 0.5.")
           .by_default("0", "a pod without `requests`")};
-  return record_of("runs_on", record, record->help);
+  return map_of("runs_on", schema, schema->help);
 }
 
-Parameter room_key() {
-  return record_of(
+Parameter host_capacity_key() {
+  return map_of(
       "room",
       {count("components", 1e6, "", "", "Number of components that may run here."),
-       parameter("cpu", Type::number, "Processors for them.").above_zero(),
+       parameter("cpu", ValueType::number, "Processors for them.").above_zero(),
        quantity("memory", Dimension::size, "Memory for them.").above_zero()},
       "What the component has room for as a host: of `runs_on`. Those that find no room wait. "
       "Without this key there is no bound.");
 }
 
-Room room_of(const Settings& host) {
-  constexpr double kNoBound = std::numeric_limits<double>::infinity();
-  if (!host.has("room")) return {kNoBound, kNoBound, kNoBound};
-  const Settings& room = host.record("room");
-  return {room.number_or("components", kNoBound), room.number_or("cpu", kNoBound),
-          room.number_or("memory", kNoBound)};
+HostResources host_capacity_of(const Settings& host) {
+  constexpr double kUnlimited = std::numeric_limits<double>::infinity();
+  if (!host.has("room")) return {kUnlimited, kUnlimited, kUnlimited};
+  const Settings& capacity = host.map("room");
+  return {capacity.number_or("components", kUnlimited), capacity.number_or("cpu", kUnlimited),
+          capacity.number_or("memory", kUnlimited)};
 }
 
-Room taken_by(const Settings& runs_on) {
+HostResources resource_requests_of(const Settings& runs_on) {
   return {1.0, runs_on.number("cpu"), runs_on.number("memory")};
 }
 
 HostedComponent place_on_host(CompiledComponent& component,
-                              std::vector<const CompiledComponent*> hosts, std::size_t first,
+                              std::vector<const CompiledComponent*> hosts, std::size_t first_host,
                               ModelBuilder& model) {
   HostedComponent hosted;
   hosted.component = &component;
-  const int count = static_cast<int>(hosts.size());
-  std::vector<ModeId> names;
+  const int host_count = static_cast<int>(hosts.size());
+  std::vector<ModeId> host_labels;
   for (const CompiledComponent* host : hosts) {
-    if (!host->modes.empty()) names.push_back(host->modes.front().id);
+    if (!host->modes.empty()) host_labels.push_back(host->modes.front().id);
   }
-  if (names.size() < hosts.size()) names.clear();
-  hosted.on = model.cell(
-      {component.name + "/host", 0, count, static_cast<int>(first) + 1, std::move(names)});
-  std::vector<SignalId> runs;
+  if (host_labels.size() < hosts.size()) host_labels.clear();
+  hosted.host_number = model.add_cell({component.name + "/host", 0, host_count,
+                                       static_cast<int>(first_host) + 1, std::move(host_labels)});
+  std::vector<SignalId> runs_on_host;
   for (std::size_t h = 0; h < hosts.size(); ++h) {
-    const SignalId here = model.equals(hosted.on, static_cast<int>(h) + 1);
-    hosted.here.push_back(here);
-    runs.push_back(
-        model.gate(component.name + "/on " + hosts[h]->name, 2, {here, hosts[h]->usable}));
-    component.depends.push_back(hosts[h]);
+    const SignalId is_on_host = model.equals_signal(hosted.host_number, static_cast<int>(h) + 1);
+    hosted.is_on_host.push_back(is_on_host);
+    runs_on_host.push_back(model.add_gate(component.name + "/on " + hosts[h]->name, 2,
+                                          {is_on_host, hosts[h]->usable}));
+    component.depends_on.push_back(hosts[h]);
   }
   hosted.hosts = std::move(hosts);
-  component.placed_on = hosted.here;
-  hosted.ready = model.cell({component.name + "/ready", 0, 1, 1});
-  component.host = model.any_of(component.name + "/host", runs);
-  component.ready = model.flag(hosted.ready);
-  component.waits.emplace_back(component.ready, "start");
+  component.placed_on = hosted.is_on_host;
+  hosted.is_ready = model.add_cell({component.name + "/ready", 0, 1, 1});
+  component.host_usable = model.any_of(component.name + "/host", runs_on_host);
+  component.started_on_host = model.nonzero_signal(hosted.is_ready);
+  component.waits.emplace_back(component.started_on_host, "start");
   return hosted;
 }
 
-void compile_moves(const HostedComponent& hosted, const std::vector<const HostedComponent*>& others,
-                   SignalId scheduler, const std::vector<Room>& room, CellId freed,
-                   const Settings& settings, ModelBuilder& model) {
+void compile_rescheduling(const HostedComponent& hosted,
+                          const std::vector<const HostedComponent*>& all_hosted,
+                          SignalId scheduler_up, const std::vector<HostResources>& capacities,
+                          CellId capacity_freed, const Settings& settings, ModelBuilder& model) {
   const std::string& name = hosted.component->name;
-  Moves::Plan plan;
-  Watches watches;
+  Rescheduler::Plan plan;
+  WatchList watches;
   for (std::size_t h = 0; h < hosted.hosts.size(); ++h) {
-    Moves::Host host{hosted.hosts[h]->usable, hosted.hosts[h]->stays, {}, room[h]};
-    watches.follow(host.stays);
-    for (const HostedComponent* other : others) {
+    Rescheduler::Host host{
+        hosted.hosts[h]->usable, hosted.hosts[h]->not_leaving, {}, capacities[h]};
+    watches.add_signal(host.not_leaving);
+    for (const HostedComponent* other : all_hosted) {
       if (other == &hosted) continue;
       for (std::size_t k = 0; k < other->hosts.size(); ++k) {
         if (other->hosts[k] == hosted.hosts[h]) {
-          host.others.push_back({other->on, static_cast<int>(k) + 1, other->takes});
+          host.neighbours.push_back({other->host_number, static_cast<int>(k) + 1, other->requests});
         }
       }
     }
     watches.signals.push_back(host.usable);
     plan.hosts.push_back(std::move(host));
   }
-  plan.on = hosted.on;
+  plan.host_number = hosted.host_number;
   plan.budgets = hosted.budgets;
-  plan.holds = hosted.holds;
-  plan.there = hosted.component->there;
-  watches.follow(plan.there);
-  plan.takes = hosted.takes;
-  plan.freed = freed;
-  if (freed != kNone<CellId>) watches.cells.push_back(freed);
-  for (const HostedComponent::Budget& budget : plan.budgets) {
-    for (const SignalId member : budget.healthy) watches.follow(member);
-    for (const SignalId member : budget.there) watches.follow(member);
+  plan.blocks_drain = hosted.blocks_drain;
+  plan.is_present = hosted.component->is_present;
+  watches.add_signal(plan.is_present);
+  plan.requests = hosted.requests;
+  plan.capacity_freed = capacity_freed;
+  if (capacity_freed != kNone<CellId>) watches.cells.push_back(capacity_freed);
+  for (const HostedComponent::DisruptionBudget& budget : plan.budgets) {
+    for (const SignalId member : budget.healthy) watches.add_signal(member);
+    for (const SignalId member : budget.is_present) watches.add_signal(member);
   }
-  plan.scheduler = scheduler;
-  if (scheduler != kNone<SignalId>) watches.signals.push_back(scheduler);
-  plan.ready = hosted.ready;
-  if (hosted.starts_new) plan.starts_new = model.law(hosted.starts_new);
-  plan.fails_to_start = hosted.fails_to_start;
-  plan.lost = model.cell({name + "/lost", 0, hosted.starts_new ? 4 : 2, 0});
-  plan.eviction = model.timer(name + "/eviction", name + " is evicted from its lost host");
-  plan.starting = model.timer(name + "/start", name + " has started");
-  if (freed != kNone<CellId> && plan.there != kNone<SignalId>) {
-    plan.settles = model.timer(name + "/settles");
-    plan.at_once = model.law(deterministic(0.0));
+  plan.scheduler_up = scheduler_up;
+  if (scheduler_up != kNone<SignalId>) watches.signals.push_back(scheduler_up);
+  plan.is_ready = hosted.is_ready;
+  if (hosted.scale_out_time) plan.scale_out_time = model.add_distribution(hosted.scale_out_time);
+  plan.start_failure_probability = hosted.start_failure_probability;
+  plan.placement_state = model.add_cell({name + "/lost", 0, hosted.scale_out_time ? 4 : 2, 0});
+  plan.eviction_timer =
+      model.add_timer(name + "/eviction", name + " is evicted from its lost host");
+  plan.start_timer = model.add_timer(name + "/start", name + " has started");
+  if (capacity_freed != kNone<CellId> && plan.is_present != kNone<SignalId>) {
+    plan.initial_fit_timer = model.add_timer(name + "/settles");
+    plan.zero_delay = model.add_distribution(deterministic(0.0));
   }
-  plan.evicted_after = model.law(settings.law("evicted_after"));
-  plan.starts = model.law(settings.law("start"));
+  plan.eviction_delay = model.add_distribution(settings.distribution("evicted_after"));
+  plan.start_time = model.add_distribution(settings.distribution("start"));
   const double reattach_s = settings.number("reattach");
-  plan.starts_elsewhere =
-      reattach_s > 0 ? model.law(shifted(reattach_s, settings.law("start"))) : plan.starts;
-  plan.moves = settings.truth("moves");
-  watches.once = true;
-  model.reaction(name + "#host", std::make_unique<Moves>(std::move(plan)), std::move(watches));
+  plan.move_time = reattach_s > 0
+                       ? model.add_distribution(shifted(reattach_s, settings.distribution("start")))
+                       : plan.start_time;
+  plan.can_move = settings.boolean("moves");
+  watches.coalesce_wakes = true;
+  model.add_reaction(name + "#host", std::make_unique<Rescheduler>(std::move(plan)),
+                     std::move(watches));
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Hosts: components that run on others and are moved when their host is lost, as the pods of
-// Kubernetes run on worker nodes.
+// Hosts: components that run on other components and are rescheduled when their host is lost, as
+// Kubernetes pods are on worker nodes.
 #pragma once
 
 #include <array>
@@ -11,53 +11,54 @@
 
 namespace nines {
 
-/// The key `runs_on`, and `room` of a host.
+/// Declares the `runs_on` key of a hosted component.
 Parameter runs_on_key();
-Parameter room_key();
+/// Declares the `room` key of a host.
+Parameter host_capacity_key();
 
-/// What a host has room for, or what a component takes of it: components, processors, bytes.
-using Room = std::array<double, 3>;
-/// Of a host without the key there is no bound.
-Room room_of(const Settings& host);
-Room taken_by(const Settings& runs_on);
+/// A host's capacity, or a component's request for it: {components, CPUs, bytes of memory}.
+using HostResources = std::array<double, 3>;
+/// Returns the host's `room`. A limit that is not given is infinite.
+HostResources host_capacity_of(const Settings& host);
+HostResources resource_requests_of(const Settings& runs_on);
 
 /// A component that runs on one of several hosts.
 struct HostedComponent {
   const CompiledComponent* component = nullptr;
   std::vector<const CompiledComponent*> hosts;
-  CellId on = kNone<CellId>;        ///< where it runs: the number of its host, from 1
-  CellId ready = kNone<CellId>;     ///< it has started there
-  std::vector<SignalId> here = {};  ///< by host: it is placed there
-  Room takes = {1.0, 0.0, 0.0};
-  bool moves = true;  ///< it may go to another host
-  /// Of one that does not: 0 when it has been evicted from a host that is drained; none: no budget
-  /// holds its host back.
-  CellId holds = kNone<CellId>;
-  /// Of a member that scaling brings: from when it has a host until it serves. Null: nothing does.
-  LawPtr starts_new = nullptr;
-  double fails_to_start = 0.0;  ///< share of those starts
-  /// Of its groups: it may only be evicted from a host that is drained while more are healthy.
-  struct Budget {
-    std::function<int(std::size_t members)> required;  ///< that must be healthy, of so many
-    std::vector<SignalId> healthy;                     ///< by member: it serves, with all its data
-    SignalId self = kNone<SignalId>;                   ///< the one of these that is its own
-    std::vector<SignalId> there = {};                  ///< of a group that scales: who is
+  CellId host_number = kNone<CellId>;     ///< 1 + index into `hosts`; 0: not placed
+  CellId is_ready = kNone<CellId>;        ///< 0 while the component starts on its host
+  std::vector<SignalId> is_on_host = {};  ///< by host: true while the component is placed there
+  HostResources requests = {1.0, 0.0, 0.0};
+  bool can_move = true;
+  /// For a component that cannot move: 1 until it is evicted from a draining host. kNone if it can
+  /// move or has no disruption budget.
+  CellId blocks_drain = kNone<CellId>;
+  /// Start-up time, once placed, of a member that autoscaling adds. Null: no autoscaling.
+  DistributionPtr scale_out_time = nullptr;
+  double start_failure_probability = 0.0;  ///< per start by autoscaling
+  /// A PodDisruptionBudget: a drain evicts the component only if enough members stay healthy.
+  struct DisruptionBudget {
+    std::function<int(std::size_t member_count)> min_healthy;
+    std::vector<SignalId> healthy;            ///< by member: it is serving and has all its data
+    SignalId self_healthy = kNone<SignalId>;  ///< this component's entry of `healthy`
+    std::vector<SignalId> is_present = {};    ///< by member; empty: no autoscaling
   };
-  std::vector<Budget> budgets = {};
+  std::vector<DisruptionBudget> budgets = {};
 };
 
-/// Places a component on host number `first`. `hosted` becomes true while it runs: its host is
-/// usable and it has started there.
+/// Places `component` on `hosts[first_host]`, and sets its `host` and `ready` signals.
 HostedComponent place_on_host(CompiledComponent& component,
-                              std::vector<const CompiledComponent*> hosts, std::size_t first,
+                              std::vector<const CompiledComponent*> hosts, std::size_t first_host,
                               ModelBuilder& model);
 
-/// Adds what follows when a host is lost. `others`: those that share the hosts, itself included;
-/// the host with the fewest of them is chosen. `scheduler`: must hold for a move; none: always.
-/// `room`: by host. `freed`: a cell that changes whenever there is more of it; none: it has no
-/// bound.
-void compile_moves(const HostedComponent& hosted, const std::vector<const HostedComponent*>& others,
-                   SignalId scheduler, const std::vector<Room>& room, CellId freed,
-                   const Settings& settings, ModelBuilder& model);
+/// Adds the reaction that moves `hosted` to the host with the fewest components when its own host
+/// is lost or drained. `all_hosted` includes `hosted`. A move needs `scheduler_up` (kNone: always).
+/// `capacities` is by host. `capacity_freed` toggles whenever a component leaves a host; it is
+/// kNone if no host has a capacity limit.
+void compile_rescheduling(const HostedComponent& hosted,
+                          const std::vector<const HostedComponent*>& all_hosted,
+                          SignalId scheduler_up, const std::vector<HostResources>& capacities,
+                          CellId capacity_freed, const Settings& settings, ModelBuilder& model);
 
 }  // namespace nines

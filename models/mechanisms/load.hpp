@@ -1,4 +1,4 @@
-// Load that changes by itself, beside its profile: growth over months, and surges.
+// Load changes on top of a service's weekly profile: monthly growth and surges.
 #pragma once
 
 #include <string>
@@ -10,15 +10,15 @@
 
 namespace nines {
 
-/// The keys `surges` and `growth` of a service.
+/// Declares the `surges` and `growth` keys of a service.
 std::vector<Parameter> load_keys();
 
-/// Factor by which the load of a service has grown in the month before a time of a run.
-double growth_until(const Settings& settings, double t_s);
+/// Returns the factor by which a service's load has grown just before time `t_s` of a run.
+double growth_factor_at(const Settings& settings, double t_s);
 
-/// Factors of the load of a service, each in force while its signal is true.
-std::vector<std::pair<SignalId, double>> compile_load(const std::string& service,
-                                                      const Settings& settings,
-                                                      ModelBuilder& model);
+/// Adds surges and growth. Returns load factors, each of which applies while its signal is true.
+std::vector<std::pair<SignalId, double>> compile_load_factors(const std::string& service,
+                                                              const Settings& settings,
+                                                              ModelBuilder& model);
 
 }  // namespace nines

@@ -7,20 +7,21 @@ class MinReplicas final : public Reaction {
  public:
   explicit MinReplicas(MinReplicasPlan plan) : plan_(std::move(plan)) {}
 
-  void wake(Context& c, Wake why) const override {
+  void wake(Context& context, Wake why) const override {
     for (const MinReplicasPlan::Member& member : plan_.members) {
-      if (c.value(member.enough)) {
-        c.cancel(member.waited);
-        c.set(member.takes, 1);
-      } else if (why.is(member.waited)) {
-        c.set(member.takes, 0);
-      } else if (c.cell(member.takes) != 0 && !c.pending(member.waited)) {
-        c.start(member.waited, plan_.max_lag);
+      if (context.value(member.has_enough_replicas)) {
+        context.cancel(member.max_lag_timer);
+        context.set(member.accepts_writes, 1);
+      } else if (why.is(member.max_lag_timer)) {
+        context.set(member.accepts_writes, 0);
+      } else if (context.cell(member.accepts_writes) != 0 &&
+                 !context.is_pending(member.max_lag_timer)) {
+        context.start(member.max_lag_timer, plan_.max_lag);
       }
     }
   }
 
-  void declare(RandomSources& sources) const override {
+  void declare_randomness(RandomSources& sources) const override {
     sources.add_duration("maximum lag", plan_.max_lag);
   }
 
@@ -30,7 +31,7 @@ class MinReplicas final : public Reaction {
 
 }  // namespace
 
-std::unique_ptr<const Reaction> min_replicas(MinReplicasPlan plan) {
+std::unique_ptr<const Reaction> make_min_replicas(MinReplicasPlan plan) {
   return std::make_unique<MinReplicas>(std::move(plan));
 }
 

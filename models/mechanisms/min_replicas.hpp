@@ -1,4 +1,4 @@
-// A primary that takes no writes while too few copies follow it.
+// Makes a primary reject writes while too few replicas are connected to it.
 #pragma once
 
 #include <memory>
@@ -10,16 +10,16 @@ namespace nines {
 
 struct MinReplicasPlan {
   struct Member {
-    SignalId enough{};  ///< so many copies would follow if this one were the primary
-    CellId takes{};     ///< 0 when that has not been so for long
-    TimerId waited{};
+    SignalId has_enough_replicas{};  ///< evaluated as if this member were the primary
+    CellId accepts_writes{};         ///< 0 after `max_lag` with too few replicas
+    TimerId max_lag_timer{};
   };
   std::vector<Member> members;
-  LawId max_lag{};
+  DistributionId max_lag{};
 };
 
-/// Redis, `min-replicas-to-write` and `min-replicas-max-lag`: nobody waits for a copy, but a
-/// primary that has not heard of enough of them for `max_lag` takes no more writes.
-std::unique_ptr<const Reaction> min_replicas(MinReplicasPlan plan);
+/// Returns the reaction for Redis's `min-replicas-to-write` and `min-replicas-max-lag`. The primary
+/// waits for no replica, but rejects writes after `max_lag` without enough of them.
+std::unique_ptr<const Reaction> make_min_replicas(MinReplicasPlan plan);
 
 }  // namespace nines

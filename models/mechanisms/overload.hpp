@@ -1,5 +1,5 @@
-// Overload that feeds itself: requests wait for so long that nobody waits for them any more, and
-// clients that try again bring more. The load may be back while the service is not.
+// Self-sustaining overload (metastable failure): requests queue until clients time out, and retries
+// add more load. The service can stay down after the original load has returned to normal.
 #pragma once
 
 #include "models/compiled/compiled.hpp"
@@ -7,14 +7,14 @@
 
 namespace nines {
 
-/// The key `overload` of a group.
+/// Declares the `overload` key of a group.
 Parameter overload_key();
 
-/// Sets what a group needs so that its answers may come too late.
+/// Creates the group's overload signals, which services read. Call before `compile_overload`.
 void prepare_overload(CompiledGroup& group, const Settings& settings, ModelBuilder& model);
 
-/// Adds what follows the queues of its members.
-void compile_overload(const CompiledGroup& group, const GroupView& view, const Settings& settings,
-                      ModelBuilder& model);
+/// Adds the reaction that tracks the queueing delay of the group's members.
+void compile_overload(const CompiledGroup& group, const PolicyInputs& inputs,
+                      const Settings& settings, ModelBuilder& model);
 
 }  // namespace nines

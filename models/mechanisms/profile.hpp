@@ -1,4 +1,4 @@
-// Load profiles: how the workload of a service goes up and down over the day and the week.
+// Load profiles: how the workload of a service varies over the day and the week.
 #pragma once
 
 #include <functional>
@@ -11,62 +11,64 @@
 
 namespace nines {
 
-/// The keys of an entry of `profile`.
-std::shared_ptr<const Record> profile_record();
+/// Returns the schema of an entry of `profile`.
+std::shared_ptr<const MapSchema> profile_schema();
 
-/// A stretch of the day, in minutes from midnight; it ends after midnight if `to` is not above
-/// `from`.
-struct Hours {
-  int from = 0;
-  int to = 24 * 60;
+/// A range of the day, in minutes from midnight. It wraps past midnight if to_minute <=
+/// from_minute.
+struct HourRange {
+  int from_minute = 0;
+  int to_minute = 24 * 60;
 };
-/// "08:00-20:00"; nullopt if it is written otherwise.
-std::optional<Hours> parse_hours(const std::string& text);
+/// Parses a range such as "08:00-20:00"; nullopt if the text is invalid.
+std::optional<HourRange> parse_hours(const std::string& text);
 
-/// Days of the week, Monday is 0.
-struct Days {
-  int from = 0;
-  int to = 6;  ///< included; a stretch may go over Sunday
+/// A range of days of the week; Monday is 0.
+struct DayRange {
+  int first = 0;
+  int last = 6;  ///< inclusive; the range may wrap past Sunday
 };
-/// "mon-fri" or "sat".
-std::optional<Days> parse_days(const std::string& text);
+/// Parses a range such as "mon-fri", or one day such as "sat"; nullopt if the text is invalid.
+std::optional<DayRange> parse_days(const std::string& text);
 
-inline constexpr std::size_t kMinutesOfWeek = 7 * 24 * 60;
-/// Calls `each` for every minute of the week in those hours of those days, from Monday, 00:00.
-void each_minute(Hours hours, Days days, const std::function<void(std::size_t)>& each);
+inline constexpr std::size_t kMinutesPerWeek = 7 * 24 * 60;
+/// Calls `visit` for each minute within `hours` on `days`, numbered from Monday 00:00.
+void for_each_minute(HourRange hours, DayRange days, const std::function<void(std::size_t)>& visit);
 
-/// A week as stretches of equal load, the first from Monday, 00:00.
-struct Profile {
-  struct Stretch {
+/// A week as consecutive segments of constant level, starting on Monday at 00:00.
+struct WeeklyProfile {
+  struct Segment {
     double length_s = 0.0;
-    int level = 0;
+    int level_index = 0;
   };
-  std::vector<double> levels;  ///< factors of the workload
-  std::vector<Stretch> week;
-  /// The mean factor in each hour of the week.
-  std::vector<double> hours() const;
+  std::vector<double> levels;  ///< the distinct values, such as load factors
+  std::vector<Segment> segments;
+  /// Returns the mean level in each of the 168 hours of the week.
+  std::vector<double> hourly_means() const;
 };
 
-/// Two entries that overlap, by index, and from when: "mon 12:00".
-struct ProfileClash {
-  std::size_t first = 0;
-  std::size_t second = 0;
-  std::string when;
+/// The indices of two profile entries that overlap, and a shared minute such as "mon 12:00".
+struct ProfileOverlap {
+  std::size_t first_entry = 0;
+  std::size_t second_entry = 0;
+  std::string start_text;
 };
 
-/// Whether all entries say when and how much: one of them may have been refused.
-bool is_whole(const std::vector<Entry>& profile);
+/// Returns true if every entry has `hours`, `days` and `load`; an invalid value is absent.
+bool is_complete_profile(const std::vector<TableEntry>& profile);
 
-/// The week of a profile that is whole: hours that no entry names have the full load, or else what
-/// `otherwise` says. `clash` is set if two entries overlap.
-Profile profile_of(const std::vector<Entry>& entries, std::optional<ProfileClash>& clash,
-                   const char* key = "load", double otherwise = 1.0);
+/// Builds the week from complete entries, reading each level from `key`. Hours without an entry get
+/// `default_level`. Sets `overlap` if two entries overlap.
+WeeklyProfile make_weekly_profile(const std::vector<TableEntry>& entries,
+                                  std::optional<ProfileOverlap>& overlap, const char* key = "load",
+                                  double default_level = 1.0);
 
-/// The mean load of a profile, as a share of the workload.
-double mean_load(const std::vector<Entry>& entries);
+/// Returns the mean load of a profile over the week, as a share of the workload.
+double mean_load(const std::vector<TableEntry>& entries);
 
-/// Adds the calendar; the cell holds the level of the moment. `tells`: what a change means.
-CellId compile_profile(const std::string& of, const Profile& profile, std::string tells,
-                       ModelBuilder& model);
+/// Adds a reaction that steps through `profile`, and returns the cell with the current level index.
+/// `description` labels each change in event logs.
+CellId compile_profile(const std::string& prefix, const WeeklyProfile& profile,
+                       std::string description, ModelBuilder& model);
 
 }  // namespace nines

@@ -5,201 +5,220 @@
 #include <functional>
 #include <memory>
 
-#include "models/mechanisms/rent.hpp"
+#include "models/mechanisms/member_billing.hpp"
 
 namespace nines {
 namespace {
 
-class Provisioning final : public Reaction {
+class HostAutoscaler final : public Reaction {
  public:
-  struct Hosted {
-    SignalId there = kNone<SignalId>;  ///< none: always
-    CellId on{};
-    std::vector<int> here;            ///< by member: what `on` is there; 0: it never is
-    std::vector<std::size_t> member;  ///< by `on`: the other way round; none: beyond the last
-    Room takes{};
-    bool moves = true;
+  struct Workload {
+    SignalId is_present = kNone<SignalId>;  ///< kNone: always present
+    CellId host_number{};
+    /// The value of `host_number` that means each member of the group; 0: cannot run there.
+    std::vector<int> number_by_host;
+    /// By `host_number`: the index into `hosts`, or hosts.size() if not on one of them.
+    std::vector<std::size_t> host_by_number;
+    HostResources requests{};
+    bool can_move = true;
   };
   struct Host {
     ComponentId component{};
     SignalId up{};
-    SignalId present = kNone<SignalId>;  ///< it is not away for planned work; none: it never is
-    CellId there{};
-    CellId kept{};  ///< 0 while it is drained
-    TimerId starts{};
-    Room room{};
+    SignalId in_service = kNone<SignalId>;  ///< false during maintenance; kNone: no maintenance
+    CellId is_present{};
+    CellId keep_running{};  ///< 0 while the host is drained for removal
+    TimerId start_timer{};
+    HostResources capacity{};
   };
   struct Plan {
     std::vector<Host> hosts;
-    std::vector<Hosted> hosted;
-    std::size_t least = 1;
-    double removes_below = 0.0;
-    TimerId adds{};
-    TimerId removes{};
-    LawId sees{};
-    LawId starts{};
-    LawId holds{};
-    Rent rent;
+    std::vector<Workload> workloads;
+    std::size_t min_hosts = 1;
+    double scale_in_threshold = 0.0;
+    TimerId scale_out_timer{};
+    TimerId scale_in_timer{};
+    DistributionId scan_delay{};
+    DistributionId start_time{};
+    DistributionId scale_in_delay{};
+    MemberBilling billing;
   };
-  explicit Provisioning(Plan plan) : plan_(std::move(plan)) {}
+  explicit HostAutoscaler(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& context, Wake why) const override {
     for (const Host& host : plan_.hosts) {
-      const bool waits = why.by == Wake::By::begin && !is_there(context, host);
-      if (waits) context.operate(host.component, 0.0);
-      if (!why.is(host.starts)) continue;
-      context.set(host.there, 1);
-      context.set(host.kept, 1);
-      context.operate(host.component, 1.0);
+      const bool starts_absent = why.by == Wake::By::begin && !is_present(context, host);
+      if (starts_absent) context.set_operating_speed(host.component, 0.0);
+      if (!why.is(host.start_timer)) continue;
+      context.set(host.is_present, 1);
+      context.set(host.keep_running, 1);
+      context.set_operating_speed(host.component, 1.0);
     }
-    if (why.is(plan_.adds)) add(context);
-    if (why.is(plan_.removes) && !keep_all(context)) {
-      if (const Host* const host = least_used(context)) context.set(host->kept, 0);
+    if (why.is(plan_.scale_out_timer)) add_hosts(context);
+    if (why.is(plan_.scale_in_timer) && !cancel_drains(context)) {
+      if (const Host* const host = host_to_remove(context)) context.set(host->keep_running, 0);
     }
-    remove_empty(context);
-    const bool more = missing(context) > 0 && next(context) != nullptr;
-    if (!more) context.cancel(plan_.adds);
-    if (more && !context.pending(plan_.adds)) context.start(plan_.adds, plan_.sees);
-    if (more) keep_all(context);
-    // One that is drained for so long holds something that may not leave: it is kept.
-    const bool fewer = !more && (is_draining(context) || least_used(context) != nullptr);
-    if (!fewer) context.cancel(plan_.removes);
-    if (fewer && !context.pending(plan_.removes)) context.start(plan_.removes, plan_.holds);
-    plan_.rent.pay(context);
+    remove_drained_hosts(context);
+    const bool needs_more = hosts_needed(context) > 0 && next_host_to_add(context) != nullptr;
+    if (!needs_more) context.cancel(plan_.scale_out_timer);
+    if (needs_more && !context.is_pending(plan_.scale_out_timer))
+      context.start(plan_.scale_out_timer, plan_.scan_delay);
+    if (needs_more) cancel_drains(context);
+    // The timer also runs during a drain: a drain that is still blocked when it fires is cancelled.
+    const bool can_shrink =
+        !needs_more && (any_draining(context) || host_to_remove(context) != nullptr);
+    if (!can_shrink) context.cancel(plan_.scale_in_timer);
+    if (can_shrink && !context.is_pending(plan_.scale_in_timer))
+      context.start(plan_.scale_in_timer, plan_.scale_in_delay);
+    plan_.billing.update_charges(context);
   }
 
-  void declare(RandomSources& sources) const override {
-    sources.add_durations("provisioning", std::array{plan_.sees, plan_.starts, plan_.holds});
+  void declare_randomness(RandomSources& sources) const override {
+    sources.add_durations("provisioning",
+                          std::array{plan_.scan_delay, plan_.start_time, plan_.scale_in_delay});
   }
 
  private:
-  static bool waits(const Reading& r, const Hosted& hosted) {
-    return r.cell(hosted.on) == 0 && (hosted.there == kNone<SignalId> || r.value(hosted.there));
+  static bool is_unplaced(const StateView& state, const Workload& workload) {
+    return state.cell(workload.host_number) == 0 &&
+           (workload.is_present == kNone<SignalId> || state.value(workload.is_present));
   }
-  static bool is_there(const Reading& r, const Host& host) { return r.cell(host.there) != 0; }
-  static bool is_well(const Reading& r, const Host& host) {
-    return r.value(host.up) && (host.present == kNone<SignalId> || r.value(host.present));
+  static bool is_present(const StateView& state, const Host& host) {
+    return state.cell(host.is_present) != 0;
   }
-  bool is_draining(const Reading& r) const {
+  static bool is_healthy(const StateView& state, const Host& host) {
+    return state.value(host.up) &&
+           (host.in_service == kNone<SignalId> || state.value(host.in_service));
+  }
+  bool any_draining(const StateView& state) const {
     return std::any_of(plan_.hosts.begin(), plan_.hosts.end(), [&](const Host& host) {
-      return is_there(r, host) && r.cell(host.kept) == 0;
+      return is_present(state, host) && state.cell(host.keep_running) == 0;
     });
   }
-  /// Whether one was to go that now stays.
-  bool keep_all(Context& context) const {
-    bool any = false;
+  /// Cancels all drains for removal. Returns true if there was one.
+  bool cancel_drains(Context& context) const {
+    bool cancelled = false;
     for (const Host& host : plan_.hosts) {
-      if (!is_there(context, host) || context.cell(host.kept) != 0) continue;
-      context.set(host.kept, 1);
-      any = true;
+      if (!is_present(context, host) || context.cell(host.keep_running) != 0) continue;
+      context.set(host.keep_running, 1);
+      cancelled = true;
     }
-    return any;
+    return cancelled;
   }
 
-  /// By member, what those take that run there.
-  std::vector<Room> taken(const Reading& r) const {
-    std::vector<Room> all(plan_.hosts.size(), Room{});
-    for (const Hosted& hosted : plan_.hosted) {
-      const std::size_t host = hosted.member[static_cast<std::size_t>(r.cell(hosted.on))];
-      if (host < all.size()) take(all[host], hosted);
+  /// Returns the sum of the resource requests on each host.
+  std::vector<HostResources> usage_by_host(const StateView& state) const {
+    std::vector<HostResources> usage(plan_.hosts.size(), HostResources{});
+    for (const Workload& workload : plan_.workloads) {
+      const std::size_t host =
+          workload.host_by_number[static_cast<std::size_t>(state.cell(workload.host_number))];
+      if (host < usage.size()) add_requests(usage[host], workload);
     }
-    return all;
+    return usage;
   }
-  static void take(Room& taken, const Hosted& hosted) {
-    for (std::size_t k = 0; k < taken.size(); ++k) taken[k] += hosted.takes[k];
+  static void add_requests(HostResources& used, const Workload& workload) {
+    for (std::size_t k = 0; k < used.size(); ++k) used[k] += workload.requests[k];
   }
-  static bool fits(Room taken, const Hosted& hosted, const Room& room) {
-    take(taken, hosted);
-    return std::equal(taken.begin(), taken.end(), room.begin(), std::less_equal<>());
+  static bool fits(HostResources used, const Workload& workload, const HostResources& capacity) {
+    add_requests(used, workload);
+    return std::equal(used.begin(), used.end(), capacity.begin(), std::less_equal<>());
   }
 
-  /// How many more hosts are needed beside those that start already: each that waits goes to the
-  /// first of them that has room.
-  int missing(const Reading& r) const {
-    const Room& room = plan_.hosts.front().room;
-    std::vector<Room> hosts;
-    for (const Hosted& hosted : plan_.hosted) {
-      if (!waits(r, hosted)) continue;
-      const auto first = std::find_if(hosts.begin(), hosts.end(),
-                                      [&](const Room& taken) { return fits(taken, hosted, room); });
-      if (first != hosts.end()) {
-        take(*first, hosted);
-      } else if (fits({}, hosted, room)) {
-        take(hosts.emplace_back(), hosted);
+  /// Returns the number of hosts needed for the unplaced workloads, packed first-fit, less the
+  /// hosts that are already starting.
+  int hosts_needed(const StateView& state) const {
+    const HostResources& capacity = plan_.hosts.front().capacity;
+    std::vector<HostResources> new_hosts;
+    for (const Workload& workload : plan_.workloads) {
+      if (!is_unplaced(state, workload)) continue;
+      const auto it =
+          std::find_if(new_hosts.begin(), new_hosts.end(),
+                       [&](const HostResources& used) { return fits(used, workload, capacity); });
+      if (it != new_hosts.end()) {
+        add_requests(*it, workload);
+      } else if (fits({}, workload, capacity)) {
+        add_requests(new_hosts.emplace_back(), workload);
       }
     }
-    return static_cast<int>(hosts.size()) -
+    return static_cast<int>(new_hosts.size()) -
            static_cast<int>(
                std::count_if(plan_.hosts.begin(), plan_.hosts.end(),
-                             [&](const Host& host) { return r.pending(host.starts); }));
+                             [&](const Host& host) { return state.is_pending(host.start_timer); }));
   }
 
-  /// The host that would be added; null: there is none.
-  const Host* next(const Reading& r) const {
-    const auto found = std::find_if(plan_.hosts.begin(), plan_.hosts.end(), [&](const Host& host) {
-      return !is_there(r, host) && !r.pending(host.starts) && is_well(r, host);
+  /// Returns the first healthy host that is neither present nor starting; null if there is none.
+  const Host* next_host_to_add(const StateView& state) const {
+    const auto it = std::find_if(plan_.hosts.begin(), plan_.hosts.end(), [&](const Host& host) {
+      return !is_present(state, host) && !state.is_pending(host.start_timer) &&
+             is_healthy(state, host);
     });
-    return found == plan_.hosts.end() ? nullptr : &*found;
+    return it == plan_.hosts.end() ? nullptr : &*it;
   }
-  void add(Context& context) const {
-    for (int more = missing(context); more > 0; --more) {
-      const Host* const host = next(context);
+  void add_hosts(Context& context) const {
+    for (int needed = hosts_needed(context); needed > 0; --needed) {
+      const Host* const host = next_host_to_add(context);
       if (host == nullptr) return;
-      context.start(host->starts, plan_.starts);
+      context.start(host->start_timer, plan_.start_time);
     }
   }
 
-  /// Whether all that runs on a host finds a place on the others.
-  bool may_be_left(const Reading& r, std::size_t host, std::vector<Room> taken) const {
-    for (const Hosted& hosted : plan_.hosted) {
-      if (hosted.member[static_cast<std::size_t>(r.cell(hosted.on))] != host) continue;
+  /// Returns true if every workload on `host` can move to another host with enough capacity.
+  bool can_evacuate(const StateView& state, std::size_t host,
+                    std::vector<HostResources> usage) const {
+    for (const Workload& workload : plan_.workloads) {
+      if (workload.host_by_number[static_cast<std::size_t>(state.cell(workload.host_number))] !=
+          host)
+        continue;
       std::size_t other = 0;
-      for (; hosted.moves && other < plan_.hosts.size(); ++other) {
-        const Host& to = plan_.hosts[other];
-        const bool may = other != host && hosted.here[other] != 0 && is_there(r, to) &&
-                         is_well(r, to) && fits(taken[other], hosted, to.room);
-        if (may) break;
+      for (; workload.can_move && other < plan_.hosts.size(); ++other) {
+        const Host& target = plan_.hosts[other];
+        const bool fits_target = other != host && workload.number_by_host[other] != 0 &&
+                                 is_present(state, target) && is_healthy(state, target) &&
+                                 fits(usage[other], workload, target.capacity);
+        if (fits_target) break;
       }
-      if (!hosted.moves || other == plan_.hosts.size()) return false;
-      take(taken[other], hosted);
+      if (!workload.can_move || other == plan_.hosts.size()) return false;
+      add_requests(usage[other], workload);
     }
     return true;
   }
 
-  /// The host that may go: little runs there, and the others have room for it.
-  const Host* least_used(const Reading& r) const {
-    std::size_t there = 0;
+  /// Returns the least used host below `scale_in_threshold` that can be evacuated, or null.
+  const Host* host_to_remove(const StateView& state) const {
+    std::size_t present_count = 0;
     for (const Host& host : plan_.hosts) {
-      if (r.pending(host.starts)) return nullptr;
-      if (is_there(r, host) && r.cell(host.kept) == 0) return nullptr;  // one after the other
-      there += is_there(r, host) ? 1 : 0;
+      if (state.is_pending(host.start_timer)) return nullptr;
+      // Drain only one host at a time.
+      if (is_present(state, host) && state.cell(host.keep_running) == 0) return nullptr;
+      present_count += is_present(state, host) ? 1 : 0;
     }
-    if (there <= plan_.least) return nullptr;
-    const std::vector<Room> all = taken(r);
+    if (present_count <= plan_.min_hosts) return nullptr;
+    const std::vector<HostResources> usage = usage_by_host(state);
     std::vector<std::pair<double, std::size_t>> candidates;
-    for (std::size_t h = 0; h < all.size(); ++h) {
-      double used = 0.0;
-      for (std::size_t k = 0; k < all[h].size(); ++k) {
-        used = std::max(used, all[h][k] / plan_.hosts[h].room[k]);
+    for (std::size_t h = 0; h < usage.size(); ++h) {
+      double utilisation = 0.0;
+      for (std::size_t k = 0; k < usage[h].size(); ++k) {
+        utilisation = std::max(utilisation, usage[h][k] / plan_.hosts[h].capacity[k]);
       }
-      if (is_there(r, plan_.hosts[h]) && used < plan_.removes_below)
-        candidates.emplace_back(used, h);
+      if (is_present(state, plan_.hosts[h]) && utilisation < plan_.scale_in_threshold)
+        candidates.emplace_back(utilisation, h);
     }
     std::sort(candidates.begin(), candidates.end());
-    const auto first = std::find_if(candidates.begin(), candidates.end(), [&](const auto& host) {
-      return may_be_left(r, host.second, all);
+    const auto it = std::find_if(candidates.begin(), candidates.end(), [&](const auto& host) {
+      return can_evacuate(state, host.second, usage);
     });
-    return first == candidates.end() ? nullptr : &plan_.hosts[first->second];
+    return it == candidates.end() ? nullptr : &plan_.hosts[it->second];
   }
 
-  void remove_empty(Context& context) const {
-    if (!is_draining(context)) return;
-    const std::vector<Room> all = taken(context);
+  void remove_drained_hosts(Context& context) const {
+    if (!any_draining(context)) return;
+    const std::vector<HostResources> usage = usage_by_host(context);
     for (std::size_t h = 0; h < plan_.hosts.size(); ++h) {
       const Host& host = plan_.hosts[h];
-      if (!is_there(context, host) || context.cell(host.kept) != 0 || all[h][0] > 0) continue;
-      context.set(host.there, 0);
-      context.operate(host.component, 0.0);
+      if (!is_present(context, host) || context.cell(host.keep_running) != 0 || usage[h][0] > 0)
+        continue;
+      context.set(host.is_present, 0);
+      context.set_operating_speed(host.component, 0.0);
     }
   }
 
@@ -209,11 +228,11 @@ class Provisioning final : public Reaction {
 }  // namespace
 
 Parameter provisioning_key() {
-  return record_of(
+  return map_of(
       "provisioning",
       {count("least", 1e6, "1", "as many as a cluster needs to begin with",
              "Smallest number of hosts. A run begins with these."),
-       law_of_time("start", "Time from the decision until a new host can be used.").needed(),
+       random_time("start", "Time from the decision until a new host can be used.").required(),
        quantity("every", Dimension::duration, "Time from one look for what waits to the next.")
            .by_default("10s", "Kubernetes Cluster Autoscaler 1.36, `--scan-interval`")
            .above_zero(),
@@ -229,56 +248,63 @@ Parameter provisioning_key() {
       "The group names as many as there may be.");
 }
 
-void prepare_provisioned(CompiledComponent& host, bool at_first, ModelBuilder& model) {
-  const int there = at_first ? 1 : 0;
-  host.there = model.flag(model.cell({host.name + "/there", 0, 1, there}));
-  host.kept = model.cell({host.name + "/kept", 0, 1, there});
-  leaves_for(host, model.flag(host.kept), model);
+void prepare_provisioned_host(CompiledComponent& host, bool initially_present,
+                              ModelBuilder& model) {
+  const int initial = initially_present ? 1 : 0;
+  host.is_present = model.nonzero_signal(model.add_cell({host.name + "/there", 0, 1, initial}));
+  host.still_needed = model.add_cell({host.name + "/kept", 0, 1, initial});
+  add_leave_reason(host, model.nonzero_signal(host.still_needed), model);
 }
 
 void compile_provisioning(CompiledGroup& group, const Settings& settings,
-                          const std::vector<const HostedComponent*>& on_them,
-                          const std::vector<Room>& room, ModelBuilder& model) {
-  Provisioning::Plan plan;
-  Watches watches;
-  const std::string of = group.name + "/provisioning";
+                          const std::vector<const HostedComponent*>& workloads,
+                          const std::vector<HostResources>& capacities, ModelBuilder& model) {
+  HostAutoscaler::Plan plan;
+  WatchList watches;
+  const std::string prefix = group.name + "/provisioning";
   const double period_s = settings.number("every");
-  plan.least = static_cast<std::size_t>(settings.number("least"));
-  plan.removes_below = settings.number("removes_below");
-  plan.adds = model.timer(of + "/up", group.name + " needs more hosts");
-  plan.removes = model.timer(of + "/down", group.name + " needs fewer hosts");
-  plan.sees = model.law(uniform(0.0, period_s));
-  plan.holds = model.law(deterministic(settings.number("removes_after")));
-  plan.starts = model.law(settings.law("start"));
+  plan.min_hosts = static_cast<std::size_t>(settings.number("least"));
+  plan.scale_in_threshold = settings.number("removes_below");
+  plan.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more hosts");
+  plan.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer hosts");
+  plan.scan_delay = model.add_distribution(uniform(0.0, period_s));
+  plan.scale_in_delay = model.add_distribution(deterministic(settings.number("removes_after")));
+  plan.start_time = model.add_distribution(settings.distribution("start"));
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledComponent& host = *group.members[m].component;
     plan.hosts.push_back(
-        {host.id, host.up, host.present, model.cell_of(host.there), host.kept,
-         model.timer(of + "/starts/" + host.name, group.name + " gets " + host.name), room[m]});
-    watches.follow(host.up);
-    watches.follow(host.present);
-    plan.rent.add(host, plan.hosts.back().there, plan.hosts.back().starts);
+        {host.id, host.up, host.in_service, model.cell_of_flag(host.is_present), host.still_needed,
+         model.add_timer(prefix + "/starts/" + host.name, group.name + " gets " + host.name),
+         capacities[m]});
+    watches.add_signal(host.up);
+    watches.add_signal(host.in_service);
+    plan.billing.add_member(host, plan.hosts.back().is_present, plan.hosts.back().start_timer);
   }
-  for (const HostedComponent* const hosted : on_them) {
-    Provisioning::Hosted row{
-        hosted->component->there, hosted->on, {}, {}, hosted->takes, hosted->moves};
-    row.member.assign(hosted->hosts.size() + 1, group.members.size());
+  for (const HostedComponent* const workload : workloads) {
+    HostAutoscaler::Workload planned{workload->component->is_present,
+                                     workload->host_number,
+                                     {},
+                                     {},
+                                     workload->requests,
+                                     workload->can_move};
+    planned.host_by_number.assign(workload->hosts.size() + 1, group.members.size());
     for (const CompiledGroup::Member& member : group.members) {
-      const auto at = std::find(hosted->hosts.begin(), hosted->hosts.end(), member.component);
-      row.here.push_back(
-          at == hosted->hosts.end() ? 0 : static_cast<int>(at - hosted->hosts.begin()) + 1);
-      if (row.here.back() != 0) {
-        row.member[static_cast<std::size_t>(row.here.back())] = row.here.size() - 1;
+      const auto it = std::find(workload->hosts.begin(), workload->hosts.end(), member.component);
+      planned.number_by_host.push_back(
+          it == workload->hosts.end() ? 0 : static_cast<int>(it - workload->hosts.begin()) + 1);
+      if (planned.number_by_host.back() != 0) {
+        planned.host_by_number[static_cast<std::size_t>(planned.number_by_host.back())] =
+            planned.number_by_host.size() - 1;
       }
     }
-    watches.follow(row.there);
-    watches.cells.push_back(row.on);
-    plan.hosted.push_back(std::move(row));
+    watches.add_signal(planned.is_present);
+    watches.cells.push_back(planned.host_number);
+    plan.workloads.push_back(std::move(planned));
   }
-  plan.rent.open(group, of + "/rent", model);
-  watches.once = true;
-  model.reaction(group.name + "#provisioning", std::make_unique<Provisioning>(std::move(plan)),
-                 std::move(watches));
+  plan.billing.compile(group, prefix + "/rent", model);
+  watches.coalesce_wakes = true;
+  model.add_reaction(group.name + "#provisioning",
+                     std::make_unique<HostAutoscaler>(std::move(plan)), std::move(watches));
 }
 
 }  // namespace nines

@@ -1,4 +1,5 @@
-// Provisioning: hosts are added while something finds no room, and removed when little runs there.
+// Host provisioning, as by the Kubernetes Cluster Autoscaler: adds hosts while components cannot be
+// placed, and removes underused hosts.
 #pragma once
 
 #include <vector>
@@ -9,15 +10,15 @@
 
 namespace nines {
 
-/// The key `provisioning` of a group of hosts.
+/// Declares the `provisioning` key of a group of hosts.
 Parameter provisioning_key();
 
-/// What a host needs so that it can be added and removed, before its `usable` is made.
-void prepare_provisioned(CompiledComponent& host, bool at_first, ModelBuilder& model);
+/// Creates the cells that let `host` be added and removed. Call before its `usable` is built.
+void prepare_provisioned_host(CompiledComponent& host, bool initially_present, ModelBuilder& model);
 
-/// Adds what follows `on_them`, all that may run on the group's members. `room`: by member.
+/// Adds the autoscaler of the hosts in `group`, on which `workloads` may run.
 void compile_provisioning(CompiledGroup& group, const Settings& settings,
-                          const std::vector<const HostedComponent*>& on_them,
-                          const std::vector<Room>& room, ModelBuilder& model);
+                          const std::vector<const HostedComponent*>& workloads,
+                          const std::vector<HostResources>& capacities, ModelBuilder& model);
 
 }  // namespace nines

@@ -6,16 +6,17 @@
 namespace nines {
 namespace {
 
-/// Crews whose order matters: fcfs, priority, preemptive.
+/// The reaction of a crew with the discipline `fcfs`, `priority` or `preemptive`.
 class QueueingCrew final : public Reaction {
  public:
   explicit QueueingCrew(QueueingCrewPlan plan) : plan_(std::move(plan)) {
     for (std::size_t i = 0; i < plan_.jobs.size(); ++i) {
       const Job& job = plan_.jobs[i];
-      if (job.mode != kNone<ModeId>) of_mode_[index(job.mode)] = i;
-      if (job.alarm != kNone<CellId>) of_alarm_[index(job.alarm)] = i;
-      for (const TimerId timer : {job.delay, job.then, job.found, job.prepared}) {
-        if (timer != kNone<TimerId>) of_timer_[index(timer)] = i;
+      if (job.mode != kNone<ModeId>) job_by_mode_[index(job.mode)] = i;
+      if (job.false_alarm != kNone<CellId>) job_by_alarm_[index(job.false_alarm)] = i;
+      for (const TimerId timer :
+           {job.task_timer, job.follow_up_timer, job.notice_timer, job.diagnosis_timer}) {
+        if (timer != kNone<TimerId>) job_by_timer_[index(timer)] = i;
       }
     }
   }
@@ -23,51 +24,55 @@ class QueueingCrew final : public Reaction {
   void wake(Context& context, Wake why) const override {
     switch (why.by) {
       case Wake::By::mode: {
-        // Failures and repairs take turns; it may have failed again at this very instant.
-        const std::size_t i = of_mode_.at(why.id);
-        state(context, plan_.jobs[i]) == WorkState::none ? arrives(context, i) : ends(context, i);
+        // Wakes alternate between failure and repair. Use the job's phase to tell them apart,
+        // because the mode may have failed again at this instant.
+        const std::size_t i = job_by_mode_.at(why.id);
+        phase_of(context, plan_.jobs[i]) == IncidentPhase::none ? open_job(context, i)
+                                                                : close_job(context, i);
         break;
       }
-      case Wake::By::asked:
-        asked(context, of_timer_.at(why.id), TimerId(why.id));
+      case Wake::By::timer_started:
+        on_task_requested(context, job_by_timer_.at(why.id), TimerId(why.id));
         break;
-      case Wake::By::dismissed:
-        if (plan_.jobs[of_timer_.at(why.id)].then == kNone<TimerId>) {
-          ends(context, of_timer_.at(why.id));
+      case Wake::By::timer_ended:
+        if (plan_.jobs[job_by_timer_.at(why.id)].follow_up_timer == kNone<TimerId>) {
+          close_job(context, job_by_timer_.at(why.id));
         } else {
-          look(context);  // more may follow
+          schedule_review(context);  // a follow-up task may still start at this instant
         }
         break;
       case Wake::By::cell:
-        if (context.cell(CellId(why.id)) != 0) arrives(context, of_alarm_.at(why.id));
+        if (context.cell(CellId(why.id)) != 0) open_job(context, job_by_alarm_.at(why.id));
         break;
       case Wake::By::signal:
         for (std::size_t i = 0; i < plan_.jobs.size(); ++i) {
           const Job& job = plan_.jobs[i];
-          if (why.is(job.noticed)) hears(context, i);
-          if ((why.is(job.quiet) || why.is(job.well)) && is_in_the_open(context, job))
-            look(context);
+          if (why.is(job.alerted)) on_alert(context, i);
+          if ((why.is(job.alerts_clear) || why.is(job.services_up)) &&
+              is_evident_without_alert(context, job))
+            schedule_review(context);
         }
-        dispatch(context, false);  // all of them are known by then
+        dispatch(context, false);  // only after all alerted jobs are queued
         break;
       case Wake::By::timer:
-        fires(context, TimerId(why.id));
+        on_timer(context, TimerId(why.id));
         break;
       default:
         break;
     }
   }
 
-  void declare(RandomSources& sources) const override {
-    sources.add_duration("time to notice", plan_.finds);
-    sources.add_duration("response", plan_.response);
-    sources.add_duration("diagnosis", plan_.diagnosis);
-    if (plan_.parts == kNone<CellId>) {
+  void declare_randomness(RandomSources& sources) const override {
+    sources.add_duration("time to notice", plan_.notice_delay);
+    sources.add_duration("response", plan_.response_time);
+    sources.add_duration("diagnosis", plan_.diagnosis_time);
+    if (plan_.spares_in_stock == kNone<CellId>) {
       sources.is_deterministic = sources.durations.empty();
       return;
     }
-    sources.add_duration("resupply", plan_.resupply);
-    RandomSources::Stock stock{"empty spare stock", plan_.spares, plan_.orders, plan_.resupply, {}};
+    sources.add_duration("resupply", plan_.resupply_time);
+    RandomSources::SpareStock stock{
+        "empty spare stock", plan_.initial_spares, plan_.order_timers, plan_.resupply_time, {}};
     for (const Job& job : plan_.jobs) {
       if (job.mode != kNone<ModeId>) stock.used_by.push_back(job.mode);
     }
@@ -77,308 +82,329 @@ class QueueingCrew final : public Reaction {
  private:
   using Job = QueueingCrewPlan::Job;
 
-  static WorkState state(const Reading& r, const Job& job) { return WorkState(r.cell(job.state)); }
-  static void become(Context& context, const Job& job, WorkState state) {
-    context.set(job.state, static_cast<int>(state));
+  static IncidentPhase phase_of(const StateView& state, const Job& job) {
+    return IncidentPhase(state.cell(job.phase));
+  }
+  static void set_phase(Context& context, const Job& job, IncidentPhase phase) {
+    context.set(job.phase, static_cast<int>(phase));
   }
 
-  void fires(Context& context, TimerId timer) const {
-    const auto known = of_timer_.find(index(timer));
-    if (timer == plan_.looks) {
-      looks(context);
-    } else if (known == of_timer_.end() && !plan_.calls.empty() && timer == plan_.sleeps) {
-      context.set(plan_.awake, 0);
-    } else if (known == of_timer_.end()) {
-      const bool answers = std::count(plan_.calls.begin(), plan_.calls.end(), timer) > 0;
-      if (!answers) context.set(plan_.parts, context.cell(plan_.parts) + 1);
-      dispatch(context, answers);
-    } else if (timer == plan_.jobs[known->second].found) {
-      waits(context, known->second);
+  void on_timer(Context& context, TimerId timer) const {
+    const auto job_entry = job_by_timer_.find(index(timer));
+    if (timer == plan_.review_timer) {
+      review_jobs(context);
+    } else if (job_entry == job_by_timer_.end() && !plan_.response_timers.empty() &&
+               timer == plan_.off_duty_timer) {
+      context.set(plan_.just_freed_count, 0);
+    } else if (job_entry == job_by_timer_.end()) {
+      const bool has_responded =
+          std::count(plan_.response_timers.begin(), plan_.response_timers.end(), timer) > 0;
+      if (!has_responded)
+        context.set(plan_.spares_in_stock, context.cell(plan_.spares_in_stock) + 1);
+      dispatch(context, has_responded);
+    } else if (timer == plan_.jobs[job_entry->second].notice_timer) {
+      enqueue(context, job_entry->second);
       dispatch(context, false);
     } else {
-      works(context, known->second);
-      dispatch(context, false);  // what is more urgent, and has the same cause, waited for that
+      start_work(context, job_entry->second);
+      dispatch(context, false);  // a more urgent job with the same fault may have waited for this
     }
   }
 
-  // ---- From the fault to its end ----
+  // ---- Life cycle of a job ----
 
-  void asked(Context& context, std::size_t i, TimerId timer) const {
+  void on_task_requested(Context& context, std::size_t i, TimerId timer) const {
     const Job& job = plan_.jobs[i];
-    const WorkState now = state(context, job);
-    const bool follows = timer == job.then;
-    if (follows && now == WorkState::goes_on) {
-      context.speed(timer, 1.0);
+    const IncidentPhase phase = phase_of(context, job);
+    const bool is_follow_up = timer == job.follow_up_timer;
+    if (is_follow_up && phase == IncidentPhase::in_progress) {
+      context.set_speed(timer, 1.0);
       return;
     }
-    // Another one may have been dismissed, and begun, at this instant.
-    context.speed(timer, 0.0);
-    if (!follows) {
-      if (now != WorkState::none) ends(context, i);
-      arrives(context, i);
-    } else if (now == WorkState::none || now == WorkState::unnoticed) {
-      waits(context, i);
+    // Pause the timer until an operator starts. An earlier task may have ended at this instant.
+    context.set_speed(timer, 0.0);
+    if (!is_follow_up) {
+      if (phase != IncidentPhase::none) close_job(context, i);
+      open_job(context, i);
+    } else if (phase == IncidentPhase::none || phase == IncidentPhase::unnoticed) {
+      enqueue(context, i);
       dispatch(context, false);
     }
   }
 
-  /// Something is amiss, and alerts that watch it have no reason to fire: people hear of it without
-  /// them.
-  static bool is_in_the_open(const Reading& r, const Job& job) {
-    return job.quiet != kNone<SignalId> && state(r, job) == WorkState::unnoticed &&
-           r.value(job.quiet) && (job.well == kNone<SignalId> || !r.value(job.well));
+  /// Returns true if an unnoticed job causes harm that no alert condition covers. Operators then
+  /// learn of the job without an alert.
+  static bool is_evident_without_alert(const StateView& state, const Job& job) {
+    return job.alerts_clear != kNone<SignalId> &&
+           phase_of(state, job) == IncidentPhase::unnoticed && state.value(job.alerts_clear) &&
+           (job.services_up == kNone<SignalId> || !state.value(job.services_up));
   }
-  /// What alerts see, and what follows, is settled only at the end of an instant.
-  void look(Context& context) const {
-    if (!context.pending(plan_.looks)) context.start(plan_.looks, plan_.at_once);
+  /// Schedules `review_jobs` for the end of this instant, when alerts and follow-ups have settled.
+  void schedule_review(Context& context) const {
+    if (!context.is_pending(plan_.review_timer))
+      context.start(plan_.review_timer, plan_.zero_delay);
   }
-  void looks(Context& context) const {
+  void review_jobs(Context& context) const {
     for (std::size_t i = 0; i < plan_.jobs.size(); ++i) {
       const Job& job = plan_.jobs[i];
-      if (is_in_the_open(context, job)) waits(context, i);
-      const bool over = job.then != kNone<TimerId> && state(context, job) != WorkState::none &&
-                        !context.pending(job.delay) && !context.pending(job.then);
-      if (over) ends(context, i);
+      if (is_evident_without_alert(context, job)) enqueue(context, i);
+      const bool is_finished =
+          job.follow_up_timer != kNone<TimerId> && phase_of(context, job) != IncidentPhase::none &&
+          !context.is_pending(job.task_timer) && !context.is_pending(job.follow_up_timer);
+      if (is_finished) close_job(context, i);
     }
     dispatch(context, false);
   }
 
-  void arrives(Context& context, std::size_t i) const {
+  void open_job(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    if (job.noticed == kNone<SignalId> || context.value(job.noticed)) {
-      waits(context, i);
+    if (job.alerted == kNone<SignalId> || context.value(job.alerted)) {
+      enqueue(context, i);
       dispatch(context, false);
       return;
     }
-    become(context, job, WorkState::unnoticed);
-    if (plan_.finds != kNone<LawId>) context.start(job.found, plan_.finds);
-    if (is_in_the_open(context, job)) look(context);
+    set_phase(context, job, IncidentPhase::unnoticed);
+    if (plan_.notice_delay != kNone<DistributionId>)
+      context.start(job.notice_timer, plan_.notice_delay);
+    if (is_evident_without_alert(context, job)) schedule_review(context);
   }
 
-  void hears(Context& context, std::size_t i) const {
+  void on_alert(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    if (state(context, job) == WorkState::unnoticed && context.value(job.noticed)) {
-      waits(context, i);
+    if (phase_of(context, job) == IncidentPhase::unnoticed && context.value(job.alerted)) {
+      enqueue(context, i);
     }
   }
 
-  void waits(Context& context, std::size_t i) const {
+  void enqueue(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    if (job.found != kNone<TimerId>) context.cancel(job.found);
-    become(context, job, WorkState::unanswered);
+    if (job.notice_timer != kNone<TimerId>) context.cancel(job.notice_timer);
+    set_phase(context, job, IncidentPhase::awaiting_response);
     push_back(context, i);
-    if (job.mode != kNone<ModeId>) order(context);
+    if (job.mode != kNone<ModeId>) order_spare(context);
   }
 
-  void begins(Context& context, std::size_t i) const {
+  void assign_operator(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    if (needs_part(context, job)) context.set(plan_.parts, context.cell(plan_.parts) - 1);
-    context.set(plan_.busy, context.cell(plan_.busy) + 1);
-    if (state(context, job) == WorkState::interrupted) {
-      context.repair_speed(job.mode, 1.0);
-      become(context, job, WorkState::goes_on);
-    } else if (plan_.diagnosis != kNone<LawId> && !is_explained(context, job)) {
-      become(context, job, WorkState::diagnosis);
-      context.start(job.prepared, plan_.diagnosis);
+    if (needs_spare(context, job))
+      context.set(plan_.spares_in_stock, context.cell(plan_.spares_in_stock) - 1);
+    context.set(plan_.busy_count, context.cell(plan_.busy_count) + 1);
+    if (phase_of(context, job) == IncidentPhase::interrupted) {
+      context.set_repair_speed(job.mode, 1.0);
+      set_phase(context, job, IncidentPhase::in_progress);
+    } else if (plan_.diagnosis_time != kNone<DistributionId> && !is_diagnosed(context, job)) {
+      set_phase(context, job, IncidentPhase::diagnosis);
+      context.start(job.diagnosis_timer, plan_.diagnosis_time);
     } else {
-      works(context, i);
+      start_work(context, i);
     }
   }
 
-  /// A crew that has diagnosed a dead primary also knows what to do about the takeover.
-  bool is_explained(const Reading& r, const Job& job) const {
-    if (job.explained == kNone<CellId>) return false;
-    return r.cell(job.explained) != 0 ||
-           std::any_of(job.same_fault.begin(), job.same_fault.end(), [&](std::size_t other) {
-             const WorkState now = state(r, plan_.jobs[other]);
-             return now == WorkState::goes_on || now == WorkState::interrupted;
-           });
+  /// Returns true if a job with the same fault has been diagnosed, so this job needs no diagnosis.
+  bool is_diagnosed(const StateView& state, const Job& job) const {
+    if (job.diagnosed == kNone<CellId>) return false;
+    return state.cell(job.diagnosed) != 0 ||
+           std::any_of(
+               job.same_fault_jobs.begin(), job.same_fault_jobs.end(), [&](std::size_t other) {
+                 const IncidentPhase phase = phase_of(state, plan_.jobs[other]);
+                 return phase == IncidentPhase::in_progress || phase == IncidentPhase::interrupted;
+               });
   }
-  void explain_others(Context& context, const Job& job) const {
-    for (const std::size_t other : job.same_fault) {
-      const Job& of = plan_.jobs[other];
-      if (state(context, of) != WorkState::none) context.set(of.explained, 1);
+  void share_diagnosis(Context& context, const Job& job) const {
+    for (const std::size_t other : job.same_fault_jobs) {
+      const Job& related = plan_.jobs[other];
+      if (phase_of(context, related) != IncidentPhase::none) context.set(related.diagnosed, 1);
     }
   }
   static bool has_same_fault(const Job& job, std::size_t other) {
-    return std::count(job.same_fault.begin(), job.same_fault.end(), other) > 0;
+    return std::count(job.same_fault_jobs.begin(), job.same_fault_jobs.end(), other) > 0;
   }
 
-  void works(Context& context, std::size_t i) const {
+  void start_work(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    become(context, job, WorkState::goes_on);
-    explain_others(context, job);
+    set_phase(context, job, IncidentPhase::in_progress);
+    share_diagnosis(context, job);
     if (job.mode != kNone<ModeId>) {
-      context.repair(job.mode);
-    } else if (job.delay != kNone<TimerId>) {
-      context.speed(job.delay, 1.0);
-      if (job.then != kNone<TimerId>) context.speed(job.then, 1.0);
+      context.start_repair(job.mode);
+    } else if (job.task_timer != kNone<TimerId>) {
+      context.set_speed(job.task_timer, 1.0);
+      if (job.follow_up_timer != kNone<TimerId>) context.set_speed(job.follow_up_timer, 1.0);
     } else {
-      context.set(job.alarm, 0);
-      ends(context, i);
+      context.set(job.false_alarm, 0);
+      close_job(context, i);
     }
   }
 
-  void ends(Context& context, std::size_t i) const {
+  void close_job(Context& context, std::size_t i) const {
     const Job& job = plan_.jobs[i];
-    const WorkState was = state(context, job);
-    for (const TimerId timer : {job.found, job.prepared}) {
+    const IncidentPhase old_phase = phase_of(context, job);
+    for (const TimerId timer : {job.notice_timer, job.diagnosis_timer}) {
       if (timer != kNone<TimerId>) context.cancel(timer);
     }
-    if (was == WorkState::unanswered) take_out(context, i);
-    become(context, job, WorkState::none);
-    if (job.explained != kNone<CellId>) context.set(job.explained, 0);
-    if (was == WorkState::unnoticed || was == WorkState::unanswered || was == WorkState::none)
+    if (old_phase == IncidentPhase::awaiting_response) remove_from_queue(context, i);
+    set_phase(context, job, IncidentPhase::none);
+    if (job.diagnosed != kNone<CellId>) context.set(job.diagnosed, 0);
+    if (old_phase == IncidentPhase::unnoticed || old_phase == IncidentPhase::awaiting_response ||
+        old_phase == IncidentPhase::none)
       return;
-    context.set(plan_.busy, context.cell(plan_.busy) - 1);
-    if (!plan_.calls.empty()) {
-      context.set(plan_.awake, context.cell(plan_.awake) + 1);
-      if (!context.pending(plan_.sleeps)) context.start(plan_.sleeps, plan_.at_once);
+    context.set(plan_.busy_count, context.cell(plan_.busy_count) - 1);
+    if (!plan_.response_timers.empty()) {
+      context.set(plan_.just_freed_count, context.cell(plan_.just_freed_count) + 1);
+      if (!context.is_pending(plan_.off_duty_timer))
+        context.start(plan_.off_duty_timer, plan_.zero_delay);
     }
     dispatch(context, false);
   }
 
-  /// `answers`: somebody has just come.
-  void dispatch(Context& context, bool answers) const {
-    const bool come_at_once = plan_.calls.empty();
+  /// Assigns operators to queued jobs, most urgent first. `has_responded` is true if an operator
+  /// has just answered a call.
+  void dispatch(Context& context, bool has_responded) const {
+    const bool responds_at_once = plan_.response_timers.empty();
     for (std::size_t q = 0; q < plan_.queues.size(); ++q) {
       while (context.cell(plan_.queues[q].head) != 0) {
         const auto first = static_cast<std::size_t>(context.cell(plan_.queues[q].head)) - 1;
-        if (needs_part(context, plan_.jobs[first]) && context.cell(plan_.parts) == 0) return;
-        const bool busy = context.cell(plan_.busy) == plan_.size;
-        if (busy && !(q < plan_.urgent && preempt_below(context, q))) return;
-        if (!busy && !answers && !come_at_once) {
-          const int awake = context.cell(plan_.awake);
-          if (awake == 0) {
-            call(context, q);
+        if (needs_spare(context, plan_.jobs[first]) && context.cell(plan_.spares_in_stock) == 0)
+          return;
+        const bool all_busy = context.cell(plan_.busy_count) == plan_.size;
+        if (all_busy && !(q < plan_.preempting_queues && preempt_below(context, q))) return;
+        if (!all_busy && !has_responded && !responds_at_once) {
+          const int just_freed = context.cell(plan_.just_freed_count);
+          if (just_freed == 0) {
+            call_operators(context, q);
             return;
           }
-          context.set(plan_.awake, awake - 1);
+          context.set(plan_.just_freed_count, just_freed - 1);
         }
-        begins(context, pop_front(context, q));
-        if (!busy) answers = false;
+        assign_operator(context, pop_front(context, q));
+        if (!all_busy) has_responded = false;
       }
     }
   }
 
-  /// As many as there is work for, from queue q on, and people who sleep.
-  void call(Context& context, std::size_t q) const {
-    const int free = plan_.size - context.cell(plan_.busy);
-    int wanted = 0;
+  /// Calls one free operator for each job in queue `q` and later queues, less the pending calls.
+  void call_operators(Context& context, std::size_t q) const {
+    const int free_operators = plan_.size - context.cell(plan_.busy_count);
+    int calls_needed = 0;
     for (; q < plan_.queues.size(); ++q) {
-      for (int at = context.cell(plan_.queues[q].head); at != 0 && wanted < free; ++wanted) {
-        at = context.cell(plan_.jobs[static_cast<std::size_t>(at) - 1].next);
+      for (int job_number = context.cell(plan_.queues[q].head);
+           job_number != 0 && calls_needed < free_operators; ++calls_needed) {
+        job_number =
+            context.cell(plan_.jobs[static_cast<std::size_t>(job_number) - 1].next_in_queue);
       }
     }
-    for (const TimerId call : plan_.calls) wanted -= context.pending(call) ? 1 : 0;
-    for (const TimerId call : plan_.calls) {
-      if (wanted <= 0) return;
-      if (context.pending(call)) continue;
-      context.start(call, plan_.response);
-      --wanted;
+    for (const TimerId timer : plan_.response_timers)
+      calls_needed -= context.is_pending(timer) ? 1 : 0;
+    for (const TimerId timer : plan_.response_timers) {
+      if (calls_needed <= 0) return;
+      if (context.is_pending(timer)) continue;
+      context.start(timer, plan_.response_time);
+      --calls_needed;
     }
   }
 
-  /// Who was interrupted has its part.
-  bool needs_part(const Reading& r, const Job& job) const {
-    return plan_.parts != kNone<CellId> && job.mode != kNone<ModeId> &&
-           state(r, job) != WorkState::interrupted;
+  /// Returns true if the job takes a part from stock. An interrupted repair already has its part.
+  bool needs_spare(const StateView& state, const Job& job) const {
+    return plan_.spares_in_stock != kNone<CellId> && job.mode != kNone<ModeId> &&
+           phase_of(state, job) != IncidentPhase::interrupted;
   }
-  void order(Context& context) const {
-    for (const TimerId order : plan_.orders) {
-      if (context.pending(order)) continue;
-      context.start(order, plan_.resupply);
+  void order_spare(Context& context) const {
+    for (const TimerId timer : plan_.order_timers) {
+      if (context.is_pending(timer)) continue;
+      context.start(timer, plan_.resupply_time);
       return;
     }
   }
 
-  /// Interrupts the least urgent repair, if it is less urgent than queue q. Of equals the last
-  /// of the list gives way.
+  /// Interrupts the least urgent running job if it is less urgent than queue `q`; ties go to the
+  /// last job in the plan. Returns true if a job was interrupted.
   bool preempt_below(Context& context, std::size_t q) const {
     const auto first = static_cast<std::size_t>(context.cell(plan_.queues[q].head)) - 1;
-    const Job* least = nullptr;
+    const Job* least_urgent = nullptr;
     for (const Job& job : plan_.jobs) {
-      const WorkState now = state(context, job);
-      if (now != WorkState::goes_on && now != WorkState::diagnosis) continue;
-      // Somebody is finding out about it.
-      if (now == WorkState::diagnosis && has_same_fault(job, first)) return false;
-      if (least == nullptr || job.queue >= least->queue) least = &job;
+      const IncidentPhase phase = phase_of(context, job);
+      if (phase != IncidentPhase::in_progress && phase != IncidentPhase::diagnosis) continue;
+      // Do not interrupt the diagnosis of the waiting job's own fault.
+      if (phase == IncidentPhase::diagnosis && has_same_fault(job, first)) return false;
+      if (least_urgent == nullptr || job.queue >= least_urgent->queue) least_urgent = &job;
     }
-    if (least == nullptr || least->queue <= q) return false;
-    if (state(context, *least) == WorkState::diagnosis) {  // to be begun anew
-      context.cancel(least->prepared);
-      become(context, *least, WorkState::unanswered);
+    if (least_urgent == nullptr || least_urgent->queue <= q) return false;
+    // An interrupted diagnosis starts over later; an interrupted repair resumes.
+    if (phase_of(context, *least_urgent) == IncidentPhase::diagnosis) {
+      context.cancel(least_urgent->diagnosis_timer);
+      set_phase(context, *least_urgent, IncidentPhase::awaiting_response);
     } else {
-      context.repair_speed(least->mode, 0.0);
-      become(context, *least, WorkState::interrupted);
+      context.set_repair_speed(least_urgent->mode, 0.0);
+      set_phase(context, *least_urgent, IncidentPhase::interrupted);
     }
-    context.set(plan_.busy, context.cell(plan_.busy) - 1);
-    push_front(context, static_cast<std::size_t>(least - plan_.jobs.data()));
+    context.set(plan_.busy_count, context.cell(plan_.busy_count) - 1);
+    push_front(context, static_cast<std::size_t>(least_urgent - plan_.jobs.data()));
     return true;
   }
 
-  // ---- The queue ----
+  // ---- Queue operations ----
 
   void push_back(Context& context, std::size_t i) const {
     const JobQueue& queue = plan_.queues[plan_.jobs[i].queue];
     const int number = static_cast<int>(i) + 1;
     const int tail = context.cell(queue.tail);
-    context.set(tail == 0 ? queue.head : plan_.jobs[static_cast<std::size_t>(tail) - 1].next,
-                number);
+    context.set(
+        tail == 0 ? queue.head : plan_.jobs[static_cast<std::size_t>(tail) - 1].next_in_queue,
+        number);
     context.set(queue.tail, number);
   }
 
   void push_front(Context& context, std::size_t i) const {
     const JobQueue& queue = plan_.queues[plan_.jobs[i].queue];
     const int number = static_cast<int>(i) + 1;
-    context.set(plan_.jobs[i].next, context.cell(queue.head));
+    context.set(plan_.jobs[i].next_in_queue, context.cell(queue.head));
     context.set(queue.head, number);
     if (context.cell(queue.tail) == 0) context.set(queue.tail, number);
   }
 
   std::size_t pop_front(Context& context, std::size_t q) const {
     const auto i = static_cast<std::size_t>(context.cell(plan_.queues[q].head)) - 1;
-    take_out(context, i);
+    remove_from_queue(context, i);
     return i;
   }
 
-  void take_out(Context& context, std::size_t i) const {
+  void remove_from_queue(Context& context, std::size_t i) const {
     const JobQueue& queue = plan_.queues[plan_.jobs[i].queue];
     const int number = static_cast<int>(i) + 1;
-    const int next = context.cell(plan_.jobs[i].next);
-    int before = 0;
-    for (int at = context.cell(queue.head); at != number;) {
-      before = at;
-      at = context.cell(plan_.jobs[static_cast<std::size_t>(at) - 1].next);
+    const int next = context.cell(plan_.jobs[i].next_in_queue);
+    int previous = 0;
+    for (int job_number = context.cell(queue.head); job_number != number;) {
+      previous = job_number;
+      job_number = context.cell(plan_.jobs[static_cast<std::size_t>(job_number) - 1].next_in_queue);
     }
-    context.set(before == 0 ? queue.head : plan_.jobs[static_cast<std::size_t>(before) - 1].next,
+    context.set(previous == 0 ? queue.head
+                              : plan_.jobs[static_cast<std::size_t>(previous) - 1].next_in_queue,
                 next);
-    if (next == 0) context.set(queue.tail, before);
-    context.set(plan_.jobs[i].next, 0);
+    if (next == 0) context.set(queue.tail, previous);
+    context.set(plan_.jobs[i].next_in_queue, 0);
   }
 
   QueueingCrewPlan plan_;
-  std::unordered_map<std::size_t, std::size_t> of_mode_;
-  std::unordered_map<std::size_t, std::size_t> of_timer_;
-  std::unordered_map<std::size_t, std::size_t> of_alarm_;
+  std::unordered_map<std::size_t, std::size_t> job_by_mode_;
+  std::unordered_map<std::size_t, std::size_t> job_by_timer_;
+  std::unordered_map<std::size_t, std::size_t> job_by_alarm_;
 };
 
 }  // namespace
 
-std::string_view name_of(WorkState state) {
-  switch (state) {
-    case WorkState::unnoticed:
+std::string_view phase_name(IncidentPhase phase) {
+  switch (phase) {
+    case IncidentPhase::unnoticed:
       return "unnoticed";
-    case WorkState::unanswered:
+    case IncidentPhase::awaiting_response:
       return "unanswered";
-    case WorkState::diagnosis:
+    case IncidentPhase::diagnosis:
       return "diagnosis";
     default:
       return "repair";
   }
 }
 
-std::unique_ptr<const Reaction> queueing_crew(QueueingCrewPlan plan) {
+std::unique_ptr<const Reaction> make_queueing_crew(QueueingCrewPlan plan) {
   return std::make_unique<QueueingCrew>(std::move(plan));
 }
 

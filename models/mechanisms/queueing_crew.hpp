@@ -1,5 +1,5 @@
-// A crew that does one thing after the other. It may have to hear of each, to answer, and to find
-// out what is wrong before it begins.
+// A crew that takes its jobs from priority queues. Before a job starts, the crew may have to be
+// alerted, respond to the call and diagnose the fault.
 #pragma once
 
 #include <memory>
@@ -10,21 +10,21 @@
 
 namespace nines {
 
-/// Where somebody's work stands, as its cell says.
-enum class WorkState {
+/// The phase of a crew's job, as stored in the job's cell.
+enum class IncidentPhase {
   none = 0,
   interrupted = 1,
   unnoticed = 2,
-  unanswered = 3,  ///< it waits for somebody
+  awaiting_response = 3,  ///< queued until an operator is available
   diagnosis = 4,
-  goes_on = 5,
+  in_progress = 5,
 };
 
-/// Of the last four, for people: "unanswered".
-std::string_view name_of(WorkState state);
+/// Returns the label for reports: "unnoticed", "unanswered", "diagnosis", or else "repair".
+std::string_view phase_name(IncidentPhase phase);
 
-/// A queue in cells: each job's cell holds the number of the next one, 0 at the end. The order is
-/// part of the discrete state, because the future depends on it.
+/// A linked list of jobs, stored in cells as job index + 1 (0 ends the list). The order is part of
+/// the discrete state, because future events depend on it.
 struct JobQueue {
   CellId head{};
   CellId tail{};
@@ -32,48 +32,51 @@ struct JobQueue {
 
 struct QueueingCrewPlan {
   struct Job {
-    // One of these is to be done.
-    ModeId mode = kNone<ModeId>;     ///< a repair
-    TimerId delay = kNone<TimerId>;  ///< work that a timer stands for
-    TimerId then = kNone<TimerId>;   ///< beside that: work that follows on it, by the same people
-    CellId alarm = kNone<CellId>;    ///< not 0: a false alarm, which is nothing but a diagnosis
+    // A job is a repair (`mode`), a manual task (`task_timer`) or a false alarm.
+    ModeId mode = kNone<ModeId>;
+    TimerId task_timer = kNone<TimerId>;
+    TimerId follow_up_timer = kNone<TimerId>;  ///< a second task for the same operator
+    CellId false_alarm = kNone<CellId>;        ///< not 0 while a false alarm awaits diagnosis
 
-    /// Other jobs that a diagnosis of this one explains: the repair of a primary, and the takeover.
-    std::vector<std::size_t> same_fault;
-    CellId explained = kNone<CellId>;  ///< one of those has been diagnosed; none: there are none
+    /// Indices of jobs that share this job's diagnosis, such as a failover and the primary's
+    /// repair.
+    std::vector<std::size_t> same_fault_jobs;
+    CellId diagnosed = kNone<CellId>;  ///< 1 once one of `same_fault_jobs` has been diagnosed
 
-    CellId state{};
-    CellId next{};
-    std::size_t queue = 0;               ///< most urgent first
-    SignalId noticed = kNone<SignalId>;  ///< that an alert tells of it; none: it is known at once
-    SignalId quiet = kNone<SignalId>;    ///< none has a reason to; none: it does not matter
-    SignalId well = kNone<SignalId>;     ///< no service misses anything; none: something is amiss
-    TimerId found = kNone<TimerId>;      ///< somebody notices it without an alert
-    TimerId prepared = kNone<TimerId>;   ///< somebody has found out what is wrong
+    CellId phase{};
+    CellId next_in_queue{};
+    std::size_t queue = 0;                    ///< index into `queues`; 0 is the most urgent
+    SignalId alerted = kNone<SignalId>;       ///< an alert reports the job; kNone: known at once
+    SignalId alerts_clear = kNone<SignalId>;  ///< no related alert condition is met; kNone: unused
+    /// All affected services are up; kNone: taken as false.
+    SignalId services_up = kNone<SignalId>;
+    TimerId notice_timer = kNone<TimerId>;  ///< runs until the job is noticed without an alert
+    TimerId diagnosis_timer = kNone<TimerId>;
   };
   std::vector<Job> jobs;
   std::vector<JobQueue> queues;
-  CellId busy{};
+  CellId busy_count{};
   int size = 1;
-  std::size_t urgent = 0;  ///< the first so many queues interrupt what is less urgent
+  /// Jobs in queues below this index interrupt less urgent jobs.
+  std::size_t preempting_queues = 0;
 
-  // Parts, of which each repair uses one; it is ordered anew when the failure comes.
-  CellId parts = kNone<CellId>;  ///< none: there are always enough
-  int spares = 0;                ///< at the start
-  std::vector<TimerId> orders;
-  LawId resupply{};
+  // Each repair uses one spare part. A new part is ordered when the job is queued.
+  CellId spares_in_stock = kNone<CellId>;  ///< kNone: unlimited spares
+  int initial_spares = 0;
+  std::vector<TimerId> order_timers;
+  DistributionId resupply_time{};
 
-  LawId finds = kNone<LawId>;     ///< time until something is noticed without an alert
-  LawId response = kNone<LawId>;  ///< of somebody who is not at work already
-  std::vector<TimerId> calls;     ///< one for each of them
-  CellId awake{};                 ///< who have finished at this very instant, and may go on
-  TimerId sleeps{};
-  /// At the end of an instant it looks what no alert sees, and what has come to its end.
-  TimerId looks = kNone<TimerId>;
-  LawId at_once{};
-  LawId diagnosis = kNone<LawId>;
+  DistributionId notice_delay = kNone<DistributionId>;   ///< time to notice a job without an alert
+  DistributionId response_time = kNone<DistributionId>;  ///< for an operator not already at work
+  std::vector<TimerId> response_timers;  ///< one per operator; empty if there is no response time
+  CellId just_freed_count{};  ///< operators who finished a job at this instant and need no new call
+  TimerId off_duty_timer{};
+  /// Fires at the end of an instant, to queue outages that no alert sees and close finished jobs.
+  TimerId review_timer = kNone<TimerId>;
+  DistributionId zero_delay{};
+  DistributionId diagnosis_time = kNone<DistributionId>;
 };
 
-std::unique_ptr<const Reaction> queueing_crew(QueueingCrewPlan plan);
+std::unique_ptr<const Reaction> make_queueing_crew(QueueingCrewPlan plan);
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Releases that are bad: a new version fails on every member that it has reached, until people or a
-// check notice it and it is undone.
+// Bad releases: a new version fails on every member that it reaches, until an operator or a canary
+// check notices and the release is rolled back.
 #pragma once
 
 #include <cstddef>
@@ -12,81 +12,81 @@
 
 namespace nines {
 
-/// The keys that say how releases go bad.
-Parameter bad_releases();
+/// Declares the `bad` key of an entry of `work`.
+Parameter bad_release_key();
 
-/// What people do about a bad release: they notice it, and then they undo it.
-struct Remedy {
-  TimerId notice{};
-  LawId noticed{};
-  TimerId undo{};
-  LawId undone{};
-  CellId rests = kNone<CellId>;  ///< 0 while it may still reach more; none: nobody asks
+/// The two manual steps after a bad release: noticing it, then rolling it back.
+struct RollbackTimers {
+  TimerId notice_timer{};
+  DistributionId notice_delay{};
+  TimerId rollback_timer{};
+  DistributionId rollback_time{};
+  CellId settled = kNone<CellId>;  ///< 0 while more members may still fail; kNone: not tracked
 };
 
-/// A part of the reaction that does the work: it says when the next version begins and whom it has
-/// reached.
+/// The state of a release that may be bad. It is part of the `RollingUpdate` reaction, which
+/// reports when a new version starts and which members have been updated.
 class Release {
  public:
   struct Member {
-    CellId right{};  ///< 0 while it has a version that fails
-    TimerId shows{};
+    CellId version_ok{};  ///< 0 while the member runs a version that is failing
+    TimerId failure_timer{};
   };
   struct Plan {
-    double bad = 0.0;        ///< share of the releases
-    bool gets_ready = true;  ///< else the members that it has reached never return
-    LawId shows{};           ///< from the return of a member until it fails
-    Remedy remedy;
-    LawId interval = kNone<LawId>;        ///< of checks; none: there are none
-    std::vector<double> check_sees = {};  ///< by how many members fail: that a check is missed, too
-    int stops_after = 1;                  ///< failed checks
-    CellId failed_checks = kNone<CellId>;  ///< of this release; none: the first one stops it
-    CellId check_failed = kNone<CellId>;   ///< not 0: the last one did; none: the same
+    double bad_probability = 0.0;    ///< per release
+    bool becomes_ready = true;       ///< false: members with a bad version never return to service
+    DistributionId failure_delay{};  ///< from a member's update until the bad version fails
+    RollbackTimers rollback_timers;
+    DistributionId check_interval = kNone<DistributionId>;  ///< kNone: no canary checks
+    std::vector<double> detection_probability = {};  ///< per check, by number of failing members
+    int failure_limit = 1;                     ///< number of failed checks that stop the release
+    CellId failed_checks = kNone<CellId>;      ///< kNone if `failure_limit` is 1
+    CellId last_check_failed = kNone<CellId>;  ///< kNone if `failure_limit` is 1
     CellId stage{};
-    TimerId check = kNone<TimerId>;
-    MeasureId undone_count{};
+    TimerId check_timer = kNone<TimerId>;
+    MeasureId rollbacks{};
     std::vector<Member> members;
   };
   explicit Release(Plan plan) : plan_(std::move(plan)) {}
 
-  const Remedy& remedy() const { return plan_.remedy; }
-  /// A new version is released; false: the last one is not undone yet.
-  bool begin(Context& context) const;
-  /// Whether members that have the new version do not get ready.
-  bool is_stuck(const Reading& r) const;
-  /// Whether failed checks hold it before they stop it; and whether one does now.
-  bool may_be_held() const { return plan_.check_failed != kNone<CellId>; }
-  bool is_held(const Reading& r) const;
-  void reaches(Context& context, std::size_t member) const;
-  /// `moves`: members are on their way to the new version. Else it has come as far as it goes.
-  void rests_unless(Context& context, bool moves) const;
-  /// What has happened: nothing that concerns the work, it goes no further, or the old version is
-  /// back everywhere.
-  enum class News : unsigned char { none, stopped, undone };
-  /// `goes_on`: the release has not reached all members yet, so that it is checked.
-  News wake(Context& context, Wake why, bool goes_on) const;
-  void declare(RandomSources& sources) const;
+  const RollbackTimers& rollback_timers() const { return plan_.rollback_timers; }
+  /// Starts a release and draws whether it is bad. Returns false if a bad one awaits its rollback.
+  bool try_begin(Context& context) const;
+  /// Returns true if the current version is bad and its members never become ready.
+  bool is_stuck(const StateView& state) const;
+  /// Returns true if a failed check first only pauses (holds) the rollout: `failure_limit` > 1.
+  bool can_be_held() const { return plan_.last_check_failed != kNone<CellId>; }
+  bool is_held(const StateView& state) const;
+  void on_member_updated(Context& context, std::size_t member) const;
+  /// Sets `settled` to 1 unless the rollout is advancing or an updated member has yet to fail.
+  void report_progress(Context& context, bool is_advancing) const;
+  /// The result of `wake`. `rolled_back` means that all members have the old version again.
+  enum class ReleaseEvent : unsigned char { none, stopped, rolled_back };
+  /// Handles the release's timers. Canary checks run only while the rollout is `in_progress`.
+  ReleaseEvent wake(Context& context, Wake why, bool in_progress) const;
+  void declare_randomness(RandomSources& sources) const;
 
  private:
   enum Stage : int { kGood, kBad, kStopped };
-  void look_out(Context& context) const;
-  News check(Context& context) const;
-  News stop(Context& context) const;
-  News undo(Context& context) const;
+  void start_detection(Context& context) const;
+  ReleaseEvent run_check(Context& context) const;
+  ReleaseEvent stop(Context& context) const;
+  ReleaseEvent roll_back(Context& context) const;
 
   Plan plan_;
 };
 
-/// What a component needs so that the work called `name` may bring it a bad version; before its
-/// `usable` is made, to which this may add.
+/// Lets the `work` entry `name` give `component` a bad version. Call before the component's
+/// `usable` is built; a version that crashes adds a signal to `usable_conditions`.
 void prepare_release(CompiledComponent& component, const std::string& name,
-                     const Settings& settings, std::vector<SignalId>& usable, ModelBuilder& model);
-/// What blame by set calls an outage by a bad version.
-void blame_releases(CompiledGroup& group);
-/// None: this work releases nothing that may be bad.
+                     const Settings& settings, std::vector<SignalId>& usable_conditions,
+                     ModelBuilder& model);
+/// Registers the members' version signals as causes to which the group's outages are attributed.
+void attribute_bad_releases(CompiledGroup& group);
+/// Returns nullopt if the `work` entry has no `bad` key.
 std::optional<Release> compile_release(const std::string& name, CompiledGroup& group,
                                        const Settings& settings, double offered_per_s,
                                        ModelBuilder& model);
-extern const Measure kReleasesUndone;
+extern const Measure kReleasesRolledBack;
 
 }  // namespace nines

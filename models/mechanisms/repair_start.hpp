@@ -1,5 +1,5 @@
-// Repairs that cannot begin while something else is down: what tells of the failure, the tools, the
-// way in.
+// Delayed repairs: a repair waits until its dependencies (monitoring, tools, access) are up, or
+// until another outage reveals a latent failure.
 #pragma once
 
 #include <string>
@@ -10,13 +10,13 @@
 
 namespace nines {
 
-/// The key of a failure mode.
+/// Declares the `repair_starts` key of a failure mode.
 Parameter repair_starts_key();
 
-/// The repair of `mode` begins once all that it needs is up and, where others show the failure, one
-/// of those is down.
-void compile_repair_start(const std::string& name, ModeId mode, std::vector<SignalId> needs,
-                          std::vector<SignalId> shown_by, const Settings& repair_starts,
+/// Adds a reaction that starts the repair of `mode` once all `dependencies` are up and one of
+/// `revealed_by` (if not empty) is down, or at the latest after `or_after`.
+void compile_repair_start(const std::string& name, ModeId mode, std::vector<SignalId> dependencies,
+                          std::vector<SignalId> revealed_by, const Settings& settings,
                           ModelBuilder& model);
 
 }  // namespace nines

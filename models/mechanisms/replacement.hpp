@@ -1,4 +1,4 @@
-// Replacement by age: a part that wears out is replaced before it fails.
+// Age replacement (preventive maintenance): a part that wears out is replaced before it fails.
 #pragma once
 
 #include "models/compiled/compiled.hpp"
@@ -6,15 +6,17 @@
 
 namespace nines {
 
-/// The key of a failure mode.
+/// Declares the `replaced` key of a failure mode.
 Parameter replaced_key();
 
-/// The failure mode in which a component is away for the replacement: its life is the age at which
-/// the part is replaced, in operating time as that of the part.
-ModeSpec replacement_of(const std::string& part, const Settings& replaced, double age_s);
+/// Returns the failure mode that takes a component down for the replacement. Its time to failure is
+/// the replacement age, in operating time.
+ModeSpec make_replacement_mode(const std::string& part_name, const Settings& replaced,
+                               double age_s);
 
-/// The part that fails in the first mode is new after the second. `renews`: after its repair, too.
-void compile_replacement(const CompiledComponent& component, ModeId part, ModeId away, bool renews,
-                         ModelBuilder& model);
+/// Renews `part_mode` after each replacement. If `repair_renews`, a repair also resets the age
+/// limit.
+void compile_replacement(const CompiledComponent& component, ModeId part_mode,
+                         ModeId replacement_mode, bool repair_renews, ModelBuilder& model);
 
 }  // namespace nines

@@ -3,679 +3,685 @@
 #include <algorithm>
 #include <cmath>
 
-#include "models/mechanisms/roles.hpp"
+#include "models/mechanisms/failover.hpp"
 
 namespace nines {
 namespace {
 
-void declare_sources(const ReplicationPlan& plan, RandomSources& sources) {
+void declare_draws(const ReplicationPlan& plan, RandomSources& sources) {
   for (const ReplicationPlan::Member& member : plan.members) {
     sources.add_duration("replication lag", member.lag);
-    sources.add_duration("replication delay", member.delay);
-    sources.add_chance({"replica that lags too far", member.lags_too_far});
-    if (member.mode != ReplicationPlan::Mode::periodic) continue;
-    sources.add_durations("snapshot", std::array{member.every, member.ship});
+    sources.add_duration("replication delay", member.network_delay);
+    sources.add_adverse_outcome({"replica that lags too far", member.excess_lag_probability});
+    if (member.mode != ReplicationPlan::SyncMode::periodic) continue;
+    sources.add_durations("snapshot", std::array{member.snapshot_interval, member.ship_time});
   }
-  sources.add_durations("wait for a replica", std::array{plan.stale_after, plan.stale_within,
-                                                         plan.degrade_after, plan.max_staleness});
-  sources.add_duration("resync", plan.copy);
-  sources.add_duration("backup interval", plan.backup_every);
-  sources.add_duration("restore", plan.restore);
+  sources.add_durations("wait for a replica",
+                        std::array{plan.stale_wait_time, plan.promotion_lag_limit,
+                                   plan.degrade_delay, plan.max_staleness});
+  sources.add_duration("resync", plan.resync_time);
+  sources.add_duration("backup interval", plan.backup_interval);
+  sources.add_duration("restore", plan.restore_time);
 }
 
 class Replication final : public Reaction {
  public:
   using Plan = ReplicationPlan;
   using Member = Plan::Member;
-  using Mode = Plan::Mode;
+  using SyncMode = Plan::SyncMode;
   explicit Replication(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& c, Wake why) const override {
-    note_destroyed(c);
+    apply_data_loss(c);
     if (why.by == Wake::By::begin) {
-      begin(c);
-    } else if (!why.is(plan_.settle)) {
+      start_timers(c);
+    } else if (!why.is(plan_.settle_timer)) {
       if (why.by == Wake::By::timer) on_timer(c, why);
-      // Whatever else happens at this moment happens first: it is one loss.
-      if (!c.pending(plan_.settle)) c.start(plan_.settle, plan_.at_once);
+      // Settle after the other events of this instant, so that they count as one loss.
+      if (!c.is_pending(plan_.settle_timer)) c.start(plan_.settle_timer, plan_.zero_delay);
       return;
     }
     settle(c);
   }
 
-  void declare(RandomSources& sources) const override { declare_sources(plan_, sources); }
+  void declare_randomness(RandomSources& sources) const override { declare_draws(plan_, sources); }
 
  private:
   using Size = std::size_t;
 
-  // ---- What is so ----
-
   Size count() const { return plan_.members.size(); }
-  Size head(const Reading& r) const { return static_cast<Size>(r.cell(plan_.head)); }
+  Size primary(const StateView& s) const { return static_cast<Size>(s.cell(plan_.primary_index)); }
   const Member& member(Size m) const { return plan_.members[m]; }
-  int standing(const Reading& r, Size m) const { return r.cell(member(m).standing); }
-  bool lacks(const Reading& r, Size m) const { return r.cell(member(m).lacks) != 0; }
-  bool whole(const Reading& r, Size m) const { return r.cell(member(m).whole) != 0; }
-  /// The head runs, has its data, and is in its role or hands it over.
-  bool alive(const Reading& r) const {
-    const Member& h = member(head(r));
-    if (!r.value(h.usable) || !whole(r, head(r))) return false;
-    return r.cell(h.active) != 0 ||
+  int sync_state(const StateView& s, Size m) const { return s.cell(member(m).sync_state); }
+  bool is_behind(const StateView& s, Size m) const { return s.cell(member(m).missing_writes) != 0; }
+  bool has_data(const StateView& s, Size m) const { return s.cell(member(m).has_data) != 0; }
+  /// True if the primary is running, has its data, and is active or handing over.
+  bool primary_up(const StateView& s) const {
+    const Member& p = member(primary(s));
+    if (!s.value(p.usable) || !has_data(s, primary(s))) return false;
+    return s.cell(p.is_active) != 0 ||
            std::any_of(plan_.members.begin(), plan_.members.end(),
-                       [&](const Member& m) { return is_handed_over(r.cell(m.doing)); });
+                       [&](const Member& m) { return is_handover(s.cell(m.failover_state)); });
   }
-  /// Active, though another has taken its place, or though it was not promoted.
-  bool acts_as_old(const Reading& r, Size m) const {
-    return r.cell(member(m).active) != 0 && (r.cell(member(m).stale) != 0 || stands_in(r, m));
+  /// True if `m` is active although it has been superseded, or was never promoted.
+  bool is_second_writer(const StateView& s, Size m) const {
+    return s.cell(member(m).is_active) != 0 &&
+           (s.cell(member(m).is_superseded) != 0 || is_stand_in(s, m));
   }
-  /// As long as the head may come back with its data, and has not handed its role over.
-  bool stands_in(const Reading& r, Size m) const {
-    return !plan_.promotes && m != head(r) && whole(r, head(r)) &&
-           r.cell(plan_.handed_to) != static_cast<int>(m) + 1;
+  /// With `promotion: none`, a standby only stands in while the primary may return with its data.
+  bool is_stand_in(const StateView& s, Size m) const {
+    return !plan_.promotes_standby && m != primary(s) && has_data(s, primary(s)) &&
+           s.cell(plan_.handover_target) != static_cast<int>(m) + 1;
   }
-  bool reaches(const Reading& r, Size a, Size b) const {
-    const std::vector<SignalId>& reach = member(a).reach;
-    return reach.empty() || reach[b] == kNone<SignalId> || r.value(reach[b]);
+  bool reaches(const StateView& s, Size a, Size b) const {
+    const std::vector<SignalId>& reach = member(a).can_reach;
+    return reach.empty() || reach[b] == kNone<SignalId> || s.value(reach[b]);
   }
-  bool connected(const Reading& r, Size m) const {
-    const Member& to = member(m);
-    if (!alive(r) || !r.value(to.usable) || acts_as_old(r, m)) return false;
-    if (r.cell(to.doing) == kPromoted) return false;  // it follows nobody any more
-    if (to.stream != kNone<SignalId> && !r.value(to.stream)) return false;
-    const Size from = feeder(r, m);
-    const bool has_it =
-        from == head(r) || (standing(r, from) == Plan::kInStep && connected(r, from));
-    return has_it && reaches(r, from, m);
+  bool is_connected(const StateView& s, Size m) const {
+    const Member& replica = member(m);
+    if (!primary_up(s) || !s.value(replica.usable) || is_second_writer(s, m)) return false;
+    // A promoted replica no longer replicates.
+    if (s.cell(replica.failover_state) == kAwaitingClients) return false;
+    if (replica.stream_usable != kNone<SignalId> && !s.value(replica.stream_usable)) return false;
+    const Size upstream = upstream_of(s, m);
+    const bool is_fed = upstream == primary(s) ||
+                        (sync_state(s, upstream) == Plan::kInSync && is_connected(s, upstream));
+    return is_fed && reaches(s, upstream, m);
   }
-  /// Whoever a copy gets its writes from.
-  Size feeder(const Reading& r, Size m) const {
-    return member(m).from && m != head(r) ? *member(m).from : head(r);
+  Size upstream_of(const StateView& s, Size m) const {
+    return member(m).upstream && m != primary(s) ? *member(m).upstream : primary(s);
   }
-  /// The copy itself and those that its writes pass on their way from the head.
-  template <class Each>
-  void each_on_the_way(const Reading& r, Size m, const Each& each) const {
-    for (; m != head(r); m = feeder(r, m)) each(member(m));
+  /// Visits replica `m` and each upstream replica between it and the primary.
+  template <class Visit>
+  void for_each_hop(const StateView& s, Size m, const Visit& visit) const {
+    for (; m != primary(s); m = upstream_of(s, m)) visit(member(m));
   }
-  /// Acknowledged writes per second: by the head, and by a former one beside it.
-  struct Rates {
-    double head = 0.0;
-    double former = 0.0;
+  /// Acknowledged writes per second, of the primary and of a second writer.
+  struct WriteRates {
+    double primary_per_s = 0.0;
+    double second_per_s = 0.0;
   };
-  Rates rates(const Reading& r) const {
-    Rates rates;
-    double by_signal = 0.0;
-    for (const CompiledWrites& source : plan_.sources) {
+  WriteRates write_rates(const StateView& s) const {
+    WriteRates rates;
+    double nominal_per_s = 0.0;
+    for (const WriteSource& source : plan_.write_sources) {
       if (source.evaluation == kNone<EvaluationId>) {
-        by_signal += r.value(source.available) ? 1.0 : 0.0;
+        nominal_per_s += s.value(source.available) ? 1.0 : 0.0;
         continue;
       }
-      const double former = r.number(source.evaluation, source.former);
-      rates.head += r.number(source.evaluation, source.number) - former;
-      rates.former += former;
+      const double former_per_s = s.number(source.evaluation, source.former_primary_number);
+      rates.primary_per_s += s.number(source.evaluation, source.rate_number) - former_per_s;
+      rates.second_per_s += former_per_s;
     }
-    const Member* const former = acting_former(r);
-    if (former == nullptr) rates = {rates.head + rates.former, 0.0};  // nobody has its place yet
-    // Who stands in may be the newest primary to those who send requests, and the head the former.
-    if (former != nullptr && r.cell(former->stale) == 0) std::swap(rates.head, rates.former);
-    const bool to_former = former != nullptr && r.value(former->could_serve) &&
-                           !(alive(r) && r.value(member(head(r)).could_serve));
-    (to_former ? rates.former : rates.head) += by_signal;
+    const Member* const second = find_second_writer(s);
+    // A superseded primary that has no successor yet is still the primary.
+    if (second == nullptr) rates = {rates.primary_per_s + rates.second_per_s, 0.0};
+    // Request routing counts a stand-in as the newest primary, and the real one as the former.
+    if (second != nullptr && s.cell(second->is_superseded) == 0)
+      std::swap(rates.primary_per_s, rates.second_per_s);
+    const bool to_second = second != nullptr && s.value(second->could_serve) &&
+                           !(primary_up(s) && s.value(member(primary(s)).could_serve));
+    (to_second ? rates.second_per_s : rates.primary_per_s) += nominal_per_s;
     return rates;
   }
-  bool periodic(Size m) const { return member(m).mode == Mode::periodic; }
+  bool is_periodic(Size m) const { return member(m).mode == SyncMode::periodic; }
 
-  template <class Each>
-  void each_copy(const Reading& r, const Each& each) const {
-    const Size h = head(r);
-    for (const Size m : plan_.in_order) {
-      if (m != h) each(m);
+  template <class Visit>
+  void for_each_replica(const StateView& s, const Visit& visit) const {
+    const Size p = primary(s);
+    for (const Size m : plan_.cascade_order) {
+      if (m != p) visit(m);
     }
   }
 
-  // ---- Ranks ----
-
-  /// Those who begin to at one instant are equal: they get their rank when it ends.
-  int unranked() const { return static_cast<int>(count()) + 1; }
-  void begin_to_lack(Context& c, Size m) const {
-    if (!lacks(c, m)) c.set(member(m).lacks, unranked());
+  /// Replicas that fall behind at the same instant share this rank until `assign_ranks` runs.
+  int pending_rank() const { return static_cast<int>(count()) + 1; }
+  void mark_behind(Context& c, Size m) const {
+    if (!is_behind(c, m)) c.set(member(m).missing_writes, pending_rank());
   }
-  void rank(Context& c) const {
-    const auto fresh = [&](const Member& m) { return c.cell(m.lacks) == unranked(); };
-    if (std::none_of(plan_.members.begin(), plan_.members.end(), fresh)) return;
+  void assign_ranks(Context& c) const {
+    const auto is_new = [&](const Member& m) { return c.cell(m.missing_writes) == pending_rank(); };
+    if (std::none_of(plan_.members.begin(), plan_.members.end(), is_new)) return;
     for (const Member& m : plan_.members) {
-      const int was = c.cell(m.lacks);
-      if (was > 0) c.set(m.lacks, fresh(m) ? 1 : was + 1);
+      const int old_rank = c.cell(m.missing_writes);
+      if (old_rank > 0) c.set(m.missing_writes, is_new(m) ? 1 : old_rank + 1);
     }
   }
-  void no_longer_lack(Context& c, Size m) const {
-    const int rank = c.cell(member(m).lacks);
+  void clear_behind(Context& c, Size m) const {
+    const int rank = c.cell(member(m).missing_writes);
     if (rank == 0) return;
-    c.set(member(m).lacks, 0);
+    c.set(member(m).missing_writes, 0);
     for (const Member& other : plan_.members) {
-      if (c.cell(other.lacks) == rank || rank == unranked()) return;  // nobody moves up
+      if (c.cell(other.missing_writes) == rank || rank == pending_rank()) return;
     }
     for (const Member& other : plan_.members) {
-      const int theirs = c.cell(other.lacks);
-      if (theirs > rank && theirs != unranked()) c.set(other.lacks, theirs - 1);
+      const int other_rank = c.cell(other.missing_writes);
+      if (other_rank > rank && other_rank != pending_rank())
+        c.set(other.missing_writes, other_rank - 1);
     }
   }
 
-  // ---- Fluids ----
-
-  static void flow(Context& c, FluidId fluid, double per_s) {
-    if (fluid != kNone<FluidId> && c.inflow(fluid) != per_s) c.flow(fluid, per_s);
+  static void set_flow(Context& c, FluidId fluid, double per_s) {
+    if (fluid != kNone<FluidId> && c.inflow_per_s(fluid) != per_s) c.set_flow(fluid, per_s);
   }
-  static void empty(Context& c, FluidId fluid) {
-    if (fluid != kNone<FluidId>) c.level(fluid, 0.0);
+  static void clear(Context& c, FluidId fluid) {
+    if (fluid != kNone<FluidId>) c.set_level(fluid, 0.0);
   }
-  /// Not more than was acknowledged since this head began; of a wire alone nobody counts that.
-  void add_under_way(Context& c, const Member& to, const Member& by, FluidId fluid) const {
-    const FluidId most = plan_.by_head != kNone<FluidId> ? plan_.by_head
-                         : fluid == by.wire              ? by.unsent
-                                                         : kNone<FluidId>;
-    c.raise(to.behind, fluid, most);
+  /// Adds `fluid` to the backlog, capped at the current primary's writes if those are tracked.
+  void add_backlog(Context& c, const Member& replica, const Member& hop, FluidId fluid) const {
+    const FluidId cap = plan_.primary_writes != kNone<FluidId> ? plan_.primary_writes
+                        : fluid == hop.in_flight               ? hop.unsent
+                                                               : kNone<FluidId>;
+    c.raise_level(replica.backlog, fluid, cap);
   }
-  /// What is under way to a copy stays with the head.
+  /// Adds the unsent and in-flight writes of replica `m` to its backlog.
   void fall_behind(Context& c, Size m) const {
-    const Member& to = member(m);
-    each_on_the_way(c, m, [&](const Member& by) {
-      for (const FluidId fluid : {by.unsent, by.wire}) {
+    const Member& replica = member(m);
+    for_each_hop(c, m, [&](const Member& hop) {
+      for (const FluidId fluid : {hop.unsent, hop.in_flight}) {
         if (fluid == kNone<FluidId>) continue;
-        add_under_way(c, to, by, fluid);
-        begin_to_lack(c, m);
+        add_backlog(c, replica, hop, fluid);
+        mark_behind(c, m);
       }
     });
-    empty(c, to.wire);
-    if (periodic(m)) empty(c, to.unsent);
+    clear(c, replica.in_flight);
+    if (is_periodic(m)) clear(c, replica.unsent);
   }
 
-  // ---- Timers ----
-
-  void begin(Context& c) const {
-    for (const Member& to : plan_.members) {
-      if (to.mode == Mode::periodic) c.start(to.snapshot, to.every);
+  void start_timers(Context& c) const {
+    for (const Member& replica : plan_.members) {
+      if (replica.mode == SyncMode::periodic)
+        c.start(replica.snapshot_timer, replica.snapshot_interval);
     }
-    if (plan_.backup != kNone<TimerId>) c.start(plan_.backup, plan_.backup_every);
+    if (plan_.backup_timer != kNone<TimerId>) c.start(plan_.backup_timer, plan_.backup_interval);
   }
 
   void on_timer(Context& c, Wake why) const {
-    const auto is = [&](TimerId timer) { return timer != kNone<TimerId> && why.is(timer); };
+    const auto fired = [&](TimerId timer) { return timer != kNone<TimerId> && why.is(timer); };
     for (Size m = 0; m < count(); ++m) {
-      const Member& to = member(m);
-      if (is(to.caught_up) || is(to.copied)) {
-        join(c, m);
-      } else if (is(to.snapshot)) {
+      const Member& replica = member(m);
+      if (fired(replica.catch_up_timer) || fired(replica.resync_timer)) {
+        mark_in_sync(c, m);
+      } else if (fired(replica.snapshot_timer)) {
         take_snapshot(c, m);
-      } else if (is(to.shipped)) {
-        empty(c, to.behind);
-      } else if (is(to.too_stale)) {
-        c.set(to.fresh, 0);
-      } else if (is(to.grows_old)) {
-        c.set(to.too_old, 1);
+      } else if (fired(replica.ship_timer)) {
+        clear(c, replica.backlog);
+      } else if (fired(replica.staleness_timer)) {
+        c.set(replica.is_fresh, 0);
+      } else if (fired(replica.lag_limit_timer)) {
+        c.set(replica.lag_exceeded, 1);
       }
     }
-    if (is(plan_.degrade)) c.set(plan_.alone, 1);
-    if (is(plan_.allow_stale)) c.set(plan_.stale_may, 1);
-    if (is(plan_.backup)) {
-      const bool made = plan_.backups == kNone<SignalId> || c.value(plan_.backups);
-      if (made && alive(c)) empty(c, plan_.since_backup);
-      c.start(plan_.backup, plan_.backup_every);
+    if (fired(plan_.degrade_timer)) c.set(plan_.is_degraded, 1);
+    if (fired(plan_.stale_wait_timer)) c.set(plan_.stale_wait_over, 1);
+    if (fired(plan_.backup_timer)) {
+      const bool can_back_up =
+          plan_.backups_working == kNone<SignalId> || c.value(plan_.backups_working);
+      if (can_back_up && primary_up(c)) clear(c, plan_.since_backup);
+      c.start(plan_.backup_timer, plan_.backup_interval);
     }
-    if (is(plan_.restored)) restore(c);
+    if (fired(plan_.restore_timer)) restore_backup(c);
   }
 
-  /// Of what was written until now; it has all of it when it has arrived.
+  /// Ships the writes made since the last snapshot. They count as backlog until it arrives.
   void take_snapshot(Context& c, Size m) const {
-    const Member& to = member(m);
-    c.start(to.snapshot, to.every);
-    if (m == head(c) || c.pending(to.shipped) || standing(c, m) != Plan::kInStep) return;
-    if (!connected(c, m)) return;
-    c.raise(to.behind, to.unsent);
-    empty(c, to.unsent);
-    c.start(to.shipped, to.ship);
+    const Member& replica = member(m);
+    c.start(replica.snapshot_timer, replica.snapshot_interval);
+    if (m == primary(c) || c.is_pending(replica.ship_timer) || sync_state(c, m) != Plan::kInSync)
+      return;
+    if (!is_connected(c, m)) return;
+    c.raise_level(replica.backlog, replica.unsent);
+    clear(c, replica.unsent);
+    c.start(replica.ship_timer, replica.ship_time);
   }
 
-  // ---- What happens to copies ----
-
-  void note_destroyed(Context& c) const {
+  void apply_data_loss(Context& c) const {
     for (const Member& member : plan_.members) {
-      for (const ModeId mode : member.destroying) {
-        if (c.failed(mode)) c.set(member.whole, 0);
+      for (const ModeId mode : member.data_loss_modes) {
+        if (c.has_failed(mode)) c.set(member.has_data, 0);
       }
     }
   }
 
-  /// The primary is back before anyone has missed it, and has nothing: its copies do as it does.
-  void follow_empty_head(Context& c) const {
-    const Size h = head(c);
-    const Member& primary = member(h);
-    if (!plan_.follows_empty || whole(c, h) || !c.value(primary.usable)) return;
-    if (c.cell(primary.active) == 0 || acts_as_old(c, h)) return;
-    each_copy(c, [&](Size m) {
-      if (!whole(c, m)) return;
-      leave(c, m);
-      c.set(member(m).whole, 0);
+  /// If the primary restarts empty before its failure is detected, the replicas lose their data.
+  void copy_empty_primary(Context& c) const {
+    const Size p = primary(c);
+    const Member& current = member(p);
+    if (!plan_.copies_empty_primary || has_data(c, p) || !c.value(current.usable)) return;
+    if (c.cell(current.is_active) == 0 || is_second_writer(c, p)) return;
+    for_each_replica(c, [&](Size m) {
+      if (!has_data(c, m)) return;
+      disconnect(c, m);
+      c.set(member(m).has_data, 0);
     });
   }
 
-  /// It has all that the head has, but for what is always under way.
-  void join(Context& c, Size m) const {
-    const Member& to = member(m);
-    empty(c, to.behind);
-    flow(c, to.behind, 0.0);
-    no_longer_lack(c, m);
-    c.set(to.diverged, 0);
-    c.set(to.whole, 1);
-    c.set(to.standing, Plan::kInStep);
+  void mark_in_sync(Context& c, Size m) const {
+    const Member& replica = member(m);
+    clear(c, replica.backlog);
+    set_flow(c, replica.backlog, 0.0);
+    clear_behind(c, m);
+    c.set(replica.has_diverged, 0);
+    c.set(replica.has_data, 1);
+    c.set(replica.sync_state, Plan::kInSync);
   }
 
-  void leave(Context& c, Size m) const {
-    const Member& to = member(m);
-    for (const TimerId timer : {to.caught_up, to.copied, to.shipped}) {
+  void disconnect(Context& c, Size m) const {
+    const Member& replica = member(m);
+    for (const TimerId timer : {replica.catch_up_timer, replica.resync_timer, replica.ship_timer}) {
       if (timer != kNone<TimerId>) c.cancel(timer);
     }
-    // What was under way when the head went is told already.
-    if (standing(c, m) == Plan::kInStep && alive(c)) fall_behind(c, m);
-    c.set(to.standing, Plan::kAway);
+    // If the primary is down, `on_primary_lost` has already added the unsent writes.
+    if (sync_state(c, m) == Plan::kInSync && primary_up(c)) fall_behind(c, m);
+    c.set(replica.sync_state, Plan::kDisconnected);
   }
 
-  /// The head is gone, and with it what it had not sent; what is on the wire still arrives.
-  void lose_head(Context& c) const {
-    each_copy(c, [&](Size m) {
-      const Member& to = member(m);
-      if (periodic(m)) c.cancel(to.shipped);
-      flow(c, to.wire, 0.0);
-      flow(c, to.unsent, 0.0);
-      if (standing(c, m) != Plan::kInStep) return;
-      if (to.too_old != kNone<CellId>) c.set(to.too_old, lags_too_far(c, to) ? 1 : 0);
-      each_on_the_way(c, m, [&](const Member& by) {
-        if (by.unsent != kNone<FluidId>) add_under_way(c, to, by, by.unsent);
+  /// Adds the failed primary's unsent writes to the backlogs. In-flight writes still arrive.
+  void on_primary_lost(Context& c) const {
+    for_each_replica(c, [&](Size m) {
+      const Member& replica = member(m);
+      if (is_periodic(m)) c.cancel(replica.ship_timer);
+      set_flow(c, replica.in_flight, 0.0);
+      set_flow(c, replica.unsent, 0.0);
+      if (sync_state(c, m) != Plan::kInSync) return;
+      if (replica.lag_exceeded != kNone<CellId>)
+        c.set(replica.lag_exceeded, draw_excess_lag(c, replica) ? 1 : 0);
+      for_each_hop(c, m, [&](const Member& hop) {
+        if (hop.unsent != kNone<FluidId>) add_backlog(c, replica, hop, hop.unsent);
       });
-      if (periodic(m)) empty(c, to.unsent);
+      if (is_periodic(m)) clear(c, replica.unsent);
     });
   }
 
-  static bool lags_too_far(Context& c, const Member& to) {
-    if (to.lags_too_far == 0.0 || to.lags_too_far == 1.0) return to.lags_too_far == 1.0;
-    const double odds[] = {to.lags_too_far, 1.0 - to.lags_too_far};
-    return c.choose(odds) == 0;
+  static bool draw_excess_lag(Context& c, const Member& replica) {
+    if (replica.excess_lag_probability == 0.0 || replica.excess_lag_probability == 1.0)
+      return replica.excess_lag_probability == 1.0;
+    const double weights[] = {replica.excess_lag_probability, 1.0 - replica.excess_lag_probability};
+    return c.choose(weights) == 0;
   }
 
-  /// It is there again before another was promoted: it sends what it had not sent, to those who
-  /// have a stream.
-  void regain_head(Context& c) const {
-    each_copy(c, [&](Size m) {
-      const Member& to = member(m);
-      if (standing(c, m) != Plan::kInStep || periodic(m)) return;
-      bool sends_later = false;
-      each_on_the_way(c, m, [&](const Member& by) {
-        sends_later = sends_later || by.unsent != kNone<FluidId>;
-      });
-      if (connected(c, m)) {
-        empty(c, to.behind);
-      } else if (sends_later) {
-        c.set(to.standing, Plan::kAway);
-        begin_to_lack(c, m);
+  /// The primary returned before any promotion, and sends connected replicas their backlog.
+  void on_primary_back(Context& c) const {
+    for_each_replica(c, [&](Size m) {
+      const Member& replica = member(m);
+      if (sync_state(c, m) != Plan::kInSync || is_periodic(m)) return;
+      bool has_lag = false;
+      for_each_hop(c, m,
+                   [&](const Member& hop) { has_lag = has_lag || hop.unsent != kNone<FluidId>; });
+      if (is_connected(c, m)) {
+        clear(c, replica.backlog);
+      } else if (has_lag) {
+        c.set(replica.sync_state, Plan::kDisconnected);
+        mark_behind(c, m);
       }
     });
   }
 
   void promote(Context& c, Size m) const {
-    const Size before = head(c);
-    const Member& to = member(m);
-    const bool follows = standing(c, m) == Plan::kInStep && !periodic(m) && connected(c, m);
-    const bool handed_over = c.cell(plan_.handed_to) == static_cast<int>(m) + 1;
-    bool may_lack = lacks(c, m);
-    each_on_the_way(c, m, [&](const Member& by) {
-      may_lack = may_lack || by.unsent != kNone<FluidId> || by.wire != kNone<FluidId>;
+    const Size old_primary = primary(c);
+    const Member& replica = member(m);
+    const bool is_streaming =
+        sync_state(c, m) == Plan::kInSync && !is_periodic(m) && is_connected(c, m);
+    const bool handed_over = c.cell(plan_.handover_target) == static_cast<int>(m) + 1;
+    bool may_miss = is_behind(c, m);
+    for_each_hop(c, m, [&](const Member& hop) {
+      may_miss = may_miss || hop.unsent != kNone<FluidId> || hop.in_flight != kNone<FluidId>;
     });
-    const bool clean = follows || handed_over || !may_lack;
-    // What a snapshot has not carried is lacked like anything else.
+    const bool lossless = is_streaming || handed_over || !may_miss;
+    // Writes that no snapshot has delivered yet count as backlog.
     for (Size j = 0; j < count(); ++j) {
-      if (!periodic(j) || j == before || (j == m && clean)) continue;
-      c.cancel(member(j).shipped);
-      c.raise(member(j).behind, member(j).unsent);
-      empty(c, member(j).unsent);
+      if (!is_periodic(j) || j == old_primary || (j == m && lossless)) continue;
+      c.cancel(member(j).ship_timer);
+      c.raise_level(member(j).backlog, member(j).unsent);
+      clear(c, member(j).unsent);
     }
-    if (!clean) {
-      each_on_the_way(c, m, [&](const Member& by) {
-        if (by.wire != kNone<FluidId>) add_under_way(c, to, by, by.wire);
+    if (!lossless) {
+      for_each_hop(c, m, [&](const Member& hop) {
+        if (hop.in_flight != kNone<FluidId>) add_backlog(c, replica, hop, hop.in_flight);
       });
-      c.earn(plan_.lost, {1.0, kNone<LawId>, to.behind});
-      if (plan_.since_backup != kNone<FluidId>) c.lower(plan_.since_backup, to.behind, true);
+      c.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, replica.backlog});
+      if (plan_.since_backup != kNone<FluidId>)
+        c.lower_level(plan_.since_backup, replica.backlog, true);
     }
     for (const Member& other : plan_.members) {
-      empty(c, other.unsent);
-      flow(c, other.unsent, 0.0);
-      empty(c, other.wire);
-      flow(c, other.wire, 0.0);
+      clear(c, other.unsent);
+      set_flow(c, other.unsent, 0.0);
+      clear(c, other.in_flight);
+      set_flow(c, other.in_flight, 0.0);
     }
-    const int rank = c.cell(to.lacks);
-    each_copy(c, [&](Size j) {
+    const int rank = c.cell(replica.missing_writes);
+    for_each_replica(c, [&](Size j) {
       if (j == m) return;
       const Member& other = member(j);
-      const int theirs = c.cell(other.lacks);
-      if (theirs > rank || periodic(j)) {
-        if (!clean) c.lower(other.behind, to.behind, !periodic(j));
+      const int other_rank = c.cell(other.missing_writes);
+      if (other_rank > rank || is_periodic(j)) {
+        if (!lossless) c.lower_level(other.backlog, replica.backlog, !is_periodic(j));
       } else {
-        if (theirs < rank) c.set(other.diverged, 1);  // it has what is lost
-        empty(c, other.behind);
-        no_longer_lack(c, j);
+        if (other_rank < rank) c.set(other.has_diverged, 1);  // ahead of the new primary
+        clear(c, other.backlog);
+        clear_behind(c, j);
       }
-      if (c.cell(other.diverged) != 0) leave(c, j);
+      if (c.cell(other.has_diverged) != 0) disconnect(c, j);
     });
-    join(c, m);
-    empty(c, plan_.by_head);
-    c.set(plan_.head, static_cast<int>(m));
-    c.set(plan_.head_alive, 1);
-    c.set(plan_.handed_to, 0);
-    c.set(plan_.alone, 0);
-    if (plan_.degrade != kNone<TimerId>) c.cancel(plan_.degrade);
-    const bool acts = acting_former(c) != nullptr;
-    if (!acts) empty(c, plan_.doomed);  // it was the former primary that has become the one again
-    c.set(plan_.old_acts, acts ? 1 : 0);
-    const bool in_step = clean && !acts_as_old(c, before);
-    c.set(member(before).standing, in_step ? Plan::kInStep : Plan::kAway);
-    c.set(member(before).diverged, clean ? 0 : 1);
-    empty(c, member(before).behind);
+    mark_in_sync(c, m);
+    clear(c, plan_.primary_writes);
+    c.set(plan_.primary_index, static_cast<int>(m));
+    c.set(plan_.primary_alive, 1);
+    c.set(plan_.handover_target, 0);
+    c.set(plan_.is_degraded, 0);
+    if (plan_.degrade_timer != kNone<TimerId>) c.cancel(plan_.degrade_timer);
+    const bool has_second = find_second_writer(c) != nullptr;
+    if (!has_second) clear(c, plan_.doomed_writes);  // the second writer became primary
+    c.set(plan_.has_second_writer, has_second ? 1 : 0);
+    const bool in_sync = lossless && !is_second_writer(c, old_primary);
+    c.set(member(old_primary).sync_state, in_sync ? Plan::kInSync : Plan::kDisconnected);
+    c.set(member(old_primary).has_diverged, lossless ? 0 : 1);
+    clear(c, member(old_primary).backlog);
   }
 
-  /// The data are gone, with all copies: from a backup.
-  void restore(Context& c) const {
+  void restore_backup(Context& c) const {
     if (plan_.since_backup != kNone<FluidId>) {
-      c.earn(plan_.lost, {1.0, kNone<LawId>, plan_.since_backup});
-      empty(c, plan_.since_backup);
+      c.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.since_backup});
+      clear(c, plan_.since_backup);
     }
     Size best = count();
     for (Size m = 0; m < count(); ++m) {
       if (!c.value(member(m).usable)) continue;
-      if (best == count() || c.cell(member(m).active) != 0) best = m;
+      if (best == count() || c.cell(member(m).is_active) != 0) best = m;
     }
     if (best == count()) return;
     for (Size m = 0; m < count(); ++m) {
-      leave(c, m);
-      empty(c, member(m).behind);
-      empty(c, member(m).unsent);
-      empty(c, member(m).wire);
+      disconnect(c, m);
+      clear(c, member(m).backlog);
+      clear(c, member(m).unsent);
+      clear(c, member(m).in_flight);
     }
-    join(c, best);
-    empty(c, plan_.by_head);
-    c.set(plan_.head, static_cast<int>(best));
-    c.set(plan_.head_alive, 1);
+    mark_in_sync(c, best);
+    clear(c, plan_.primary_writes);
+    c.set(plan_.primary_index, static_cast<int>(best));
+    c.set(plan_.primary_alive, 1);
   }
-
-  // ---- All together ----
 
   void settle(Context& c) const {
-    follow_empty_head(c);
-    const bool was_alive = c.cell(plan_.head_alive) != 0;
-    const bool is_alive = alive(c);
+    copy_empty_primary(c);
+    const bool was_alive = c.cell(plan_.primary_alive) != 0;
+    const bool is_alive = primary_up(c);
     if (was_alive && !is_alive) {
-      c.earn(plan_.head_failed, {});
-      lose_head(c);
+      c.add_reward(plan_.primary_failures, {});
+      on_primary_lost(c);
     }
-    if (!was_alive && is_alive) regain_head(c);
-    rank(c);
-    c.set(plan_.head_alive, is_alive ? 1 : 0);
-    follow_roles(c);
-    if (plan_.by_head != kNone<FluidId>) leave_in_order(c);
-    each_copy(c, [&](Size m) { connect(c, m); });
-    look_for_acknowledgements(c);
-    let_flow(c);
-    demote(c);
-    rank(c);
-    look_for_data(c);
-    each_copy(c, [&](Size m) { look_for_age(c, m, is_alive); });
-    consider_promotion(c);
-    for (Size m = 0; m < count(); ++m) look_for_staleness(c, m);
+    if (!was_alive && is_alive) on_primary_back(c);
+    assign_ranks(c);
+    c.set(plan_.primary_alive, is_alive ? 1 : 0);
+    apply_role_changes(c);
+    if (plan_.primary_writes != kNone<FluidId>) disconnect_cascades(c);
+    for_each_replica(c, [&](Size m) { update_sync_state(c, m); });
+    update_acks(c);
+    update_flows(c);
+    drop_doomed_writes(c);
+    assign_ranks(c);
+    update_restore(c);
+    for_each_replica(c, [&](Size m) { update_lag_limit(c, m, is_alive); });
+    update_promotable(c);
+    for (Size m = 0; m < count(); ++m) update_freshness(c, m);
   }
 
-  /// Whoever feeds others leaves behind them, as it joins before them.
-  void leave_in_order(Context& c) const {
-    const Size h = head(c);
-    for (auto m = plan_.in_order.rbegin(); m != plan_.in_order.rend(); ++m) {
-      if (*m != h && !connected(c, *m)) connect(c, *m);
-    }
-  }
-
-  /// Without its stream a copy is as far behind as it has been away.
-  void look_for_staleness(Context& c, Size m) const {
-    const Member& to = member(m);
-    if (to.fresh == kNone<CellId>) return;
-    if (!lacks(c, m)) {
-      c.cancel(to.too_stale);
-      c.set(to.fresh, 1);
-    } else if (c.cell(to.fresh) != 0 && !c.pending(to.too_stale)) {
-      c.start(to.too_stale, plan_.max_staleness);
+  /// Disconnects cascaded replicas before the replicas that feed them.
+  void disconnect_cascades(Context& c) const {
+    const Size p = primary(c);
+    for (auto m = plan_.cascade_order.rbegin(); m != plan_.cascade_order.rend(); ++m) {
+      if (*m != p && !is_connected(c, *m)) update_sync_state(c, *m);
     }
   }
 
-  /// What a copy lacks grows only while there is a head that writes.
-  void look_for_age(Context& c, Size m, bool head_alive) const {
-    const Member& to = member(m);
-    if (to.too_old == kNone<CellId>) return;
-    if (!lacks(c, m)) {
-      c.cancel(to.grows_old);
-      if (head_alive) c.set(to.too_old, 0);
+  /// A replica stops answering reads once it has been missing writes for `max_staleness`.
+  void update_freshness(Context& c, Size m) const {
+    const Member& replica = member(m);
+    if (replica.is_fresh == kNone<CellId>) return;
+    if (!is_behind(c, m)) {
+      c.cancel(replica.staleness_timer);
+      c.set(replica.is_fresh, 1);
+    } else if (c.cell(replica.is_fresh) != 0 && !c.is_pending(replica.staleness_timer)) {
+      c.start(replica.staleness_timer, plan_.max_staleness);
+    }
+  }
+
+  /// Updates `lag_exceeded`. The timer pauses while the primary is down and writes nothing.
+  void update_lag_limit(Context& c, Size m, bool is_alive) const {
+    const Member& replica = member(m);
+    if (replica.lag_exceeded == kNone<CellId>) return;
+    if (!is_behind(c, m)) {
+      c.cancel(replica.lag_limit_timer);
+      if (is_alive) c.set(replica.lag_exceeded, 0);
       return;
     }
-    if (c.cell(to.too_old) == 0 && !c.pending(to.grows_old)) {
-      c.start(to.grows_old, plan_.stale_within);
+    if (c.cell(replica.lag_exceeded) == 0 && !c.is_pending(replica.lag_limit_timer)) {
+      c.start(replica.lag_limit_timer, plan_.promotion_lag_limit);
     }
-    c.speed(to.grows_old, head_alive ? 1.0 : 0.0);
+    c.set_speed(replica.lag_limit_timer, is_alive ? 1.0 : 0.0);
   }
 
-  void follow_roles(Context& c) const {
-    int handed_to = 0;
+  void apply_role_changes(Context& c) const {
+    int target = 0;
     for (Size m = 0; m < count(); ++m) {
-      if (is_handed_over(c.cell(member(m).doing))) handed_to = static_cast<int>(m) + 1;
+      if (is_handover(c.cell(member(m).failover_state))) target = static_cast<int>(m) + 1;
     }
-    const bool serves = c.cell(member(head(c)).active) != 0;
-    if (handed_to != 0 && alive(c)) c.set(plan_.handed_to, handed_to);
-    if (handed_to == 0 && serves) c.set(plan_.handed_to, 0);
+    const bool primary_active = c.cell(member(primary(c)).is_active) != 0;
+    if (target != 0 && primary_up(c)) c.set(plan_.handover_target, target);
+    if (target == 0 && primary_active) c.set(plan_.handover_target, 0);
     for (Size m = 0; m < count(); ++m) {
-      if (m != head(c) && c.cell(member(m).active) != 0 && !acts_as_old(c, m) && whole(c, m)) {
+      if (m != primary(c) && c.cell(member(m).is_active) != 0 && !is_second_writer(c, m) &&
+          has_data(c, m)) {
         promote(c, m);
       }
     }
   }
 
-  void connect(Context& c, Size m) const {
-    const Member& to = member(m);
-    const bool joined = connected(c, m);
-    const bool anew = !whole(c, m) || (c.cell(to.diverged) != 0 && !plan_.rewinds);
-    switch (standing(c, m)) {
-      case Plan::kInStep:
-        if (anew || acts_as_old(c, m) || (!periodic(m) && !joined && alive(c))) {
-          leave(c, m);
-        } else if (periodic(m)) {
-          if (!joined) c.cancel(to.shipped);
-        } else if (joined && to.mode != Mode::synchronous && rates(c).head > to.most_per_s) {
+  void update_sync_state(Context& c, Size m) const {
+    const Member& replica = member(m);
+    const bool connected = is_connected(c, m);
+    const bool needs_resync =
+        !has_data(c, m) || (c.cell(replica.has_diverged) != 0 && !plan_.rewinds_diverged);
+    switch (sync_state(c, m)) {
+      case Plan::kInSync:
+        if (needs_resync || is_second_writer(c, m) ||
+            (!is_periodic(m) && !connected && primary_up(c))) {
+          disconnect(c, m);
+        } else if (is_periodic(m)) {
+          if (!connected) c.cancel(replica.ship_timer);
+        } else if (connected && replica.mode != SyncMode::synchronous &&
+                   write_rates(c).primary_per_s > replica.max_writes_per_s) {
           fall_behind(c, m);
-          begin_to_lack(c, m);
-          c.set(to.standing, Plan::kCatchingUp);
+          mark_behind(c, m);
+          c.set(replica.sync_state, Plan::kCatchingUp);
         }
         break;
       case Plan::kCatchingUp:
-      case Plan::kCopying:
-        if (!joined) leave(c, m);
+      case Plan::kResyncing:
+        if (!connected) disconnect(c, m);
         break;
       default:
         break;
     }
-    if (standing(c, m) != Plan::kAway || !joined) return;
-    if (anew) {
-      c.set(to.whole, 0);  // it is overwritten
-      c.set(to.standing, Plan::kCopying);
-      c.start(to.copied, plan_.copy);
-    } else if (std::isfinite(to.most_per_s) && lacks(c, m)) {
-      c.set(to.standing, Plan::kCatchingUp);
+    if (sync_state(c, m) != Plan::kDisconnected || !connected) return;
+    if (needs_resync) {
+      c.set(replica.has_data, 0);  // the resync overwrites its data
+      c.set(replica.sync_state, Plan::kResyncing);
+      c.start(replica.resync_timer, plan_.resync_time);
+    } else if (std::isfinite(replica.max_writes_per_s) && is_behind(c, m)) {
+      c.set(replica.sync_state, Plan::kCatchingUp);
     } else {
-      join(c, m);
+      mark_in_sync(c, m);
     }
   }
 
-  /// Whether enough copies have a write for it to be acknowledged.
-  void look_for_acknowledgements(Context& c) const {
-    struct Count {
-      int all = 0;
-      int there = 0;
+  void update_acks(Context& c) const {
+    struct ReplicaCount {
+      int total = 0;
+      int in_sync = 0;
     };
-    Count every;
-    Count strict;       // those that are waited for without end
-    bool hung = false;  // one that is missing, and cannot be given up
-    each_copy(c, [&](Size m) {
-      if (member(m).mode != Mode::synchronous) return;
-      const int there = standing(c, m) == Plan::kInStep && connected(c, m) ? 1 : 0;
-      ++every.all;
-      every.there += there;
-      const std::vector<ModeId>& hanging = member(m).hanging;
-      hung = hung || (plan_.waits_for_hung && there == 0 &&
-                      std::any_of(hanging.begin(), hanging.end(),
-                                  [&](ModeId mode) { return c.failed(mode); }));
-      if (member(m).degrades) return;
-      ++strict.all;
-      strict.there += there;
+    ReplicaCount synchronous;
+    ReplicaCount strict;    // replicas that the primary waits for without a timeout
+    bool any_hung = false;  // a missing replica hangs, which prevents degrading
+    for_each_replica(c, [&](Size m) {
+      if (member(m).mode != SyncMode::synchronous) return;
+      const int in_sync = sync_state(c, m) == Plan::kInSync && is_connected(c, m) ? 1 : 0;
+      ++synchronous.total;
+      synchronous.in_sync += in_sync;
+      const std::vector<ModeId>& hang_modes = member(m).hang_modes;
+      any_hung = any_hung || (plan_.waits_for_hung && in_sync == 0 &&
+                              std::any_of(hang_modes.begin(), hang_modes.end(),
+                                          [&](ModeId mode) { return c.has_failed(mode); }));
+      if (member(m).can_degrade) return;
+      ++strict.total;
+      strict.in_sync += in_sync;
     });
-    const int asked = plan_.acknowledged_by > 0 ? plan_.acknowledged_by : every.all;
-    const bool there = alive(c);
-    const bool enough = !there || every.there >= std::min(every.all, asked);
-    const bool enough_strict = strict.there >= std::min(strict.all, asked);
-    if (enough && there) c.set(plan_.alone, 0);
-    if (plan_.degrade != kNone<TimerId>) {
-      if (enough || hung || c.cell(plan_.alone) != 0) {
-        c.cancel(plan_.degrade);
-      } else if (!c.pending(plan_.degrade)) {
-        c.start(plan_.degrade, plan_.degrade_after);
+    const int required = plan_.required_acks > 0 ? plan_.required_acks : synchronous.total;
+    const bool is_alive = primary_up(c);
+    const bool enough = !is_alive || synchronous.in_sync >= std::min(synchronous.total, required);
+    const bool enough_strict = strict.in_sync >= std::min(strict.total, required);
+    if (enough && is_alive) c.set(plan_.is_degraded, 0);
+    if (plan_.degrade_timer != kNone<TimerId>) {
+      if (enough || any_hung || c.cell(plan_.is_degraded) != 0) {
+        c.cancel(plan_.degrade_timer);
+      } else if (!c.is_pending(plan_.degrade_timer)) {
+        c.start(plan_.degrade_timer, plan_.degrade_delay);
       }
     }
-    const bool degraded = c.cell(plan_.alone) != 0 && enough_strict && !hung;
-    c.set(plan_.acknowledges, enough || degraded ? 1 : 0);
+    const bool degraded = c.cell(plan_.is_degraded) != 0 && enough_strict && !any_hung;
+    c.set(plan_.can_acknowledge, enough || degraded ? 1 : 0);
   }
 
-  /// A former head that is active still takes writes where its successor is not reached.
-  const Member* acting_former(const Reading& r) const {
+  /// Returns a usable member that is active besides the primary, or null.
+  const Member* find_second_writer(const StateView& s) const {
     for (Size m = 0; m < count(); ++m) {
-      if (m != head(r) && acts_as_old(r, m) && r.value(member(m).usable)) return &member(m);
+      if (m != primary(s) && is_second_writer(s, m) && s.value(member(m).usable)) return &member(m);
     }
     return nullptr;
   }
 
-  void let_flow(Context& c) const {
-    const bool head_alive = alive(c);
-    const Rates now = rates(c);
-    const Member* const former = acting_former(c);
-    if (former != nullptr && now.former > 0) c.set(former->diverged, 1);
-    const double written = head_alive ? now.head : 0.0;
-    flow(c, plan_.doomed, now.former);
-    flow(c, plan_.since_backup, written);
-    flow(c, plan_.by_head, written);
-    each_copy(c, [&](Size m) { let_flow(c, m, written, head_alive); });
-    flow(c, member(head(c)).behind, 0.0);
+  void update_flows(Context& c) const {
+    const bool is_alive = primary_up(c);
+    const WriteRates rates = write_rates(c);
+    const Member* const second = find_second_writer(c);
+    if (second != nullptr && rates.second_per_s > 0) c.set(second->has_diverged, 1);
+    const double rate_per_s = is_alive ? rates.primary_per_s : 0.0;
+    set_flow(c, plan_.doomed_writes, rates.second_per_s);
+    set_flow(c, plan_.since_backup, rate_per_s);
+    set_flow(c, plan_.primary_writes, rate_per_s);
+    for_each_replica(c, [&](Size m) { update_flows(c, m, rate_per_s, is_alive); });
+    set_flow(c, member(primary(c)).backlog, 0.0);
   }
 
-  void let_flow(Context& c, Size m, double written, bool head_alive) const {
-    const Member& to = member(m);
-    const bool in_step = standing(c, m) == Plan::kInStep;
-    if (head_alive) flow(c, to.unsent, in_step || !periodic(m) ? written : 0.0);
-    if (head_alive) flow(c, to.wire, in_step ? written : 0.0);
-    if (in_step) return;
-    if (written > 0) begin_to_lack(c, m);
-    if (standing(c, m) != Plan::kCatchingUp) {
-      flow(c, to.behind, written);
+  void update_flows(Context& c, Size m, double rate_per_s, bool is_alive) const {
+    const Member& replica = member(m);
+    const bool in_sync = sync_state(c, m) == Plan::kInSync;
+    if (is_alive) set_flow(c, replica.unsent, in_sync || !is_periodic(m) ? rate_per_s : 0.0);
+    if (is_alive) set_flow(c, replica.in_flight, in_sync ? rate_per_s : 0.0);
+    if (in_sync) return;
+    if (rate_per_s > 0) mark_behind(c, m);
+    if (sync_state(c, m) != Plan::kCatchingUp) {
+      set_flow(c, replica.backlog, rate_per_s);
       return;
     }
-    flow(c, to.behind, written - to.most_per_s);
-    if (written < to.most_per_s && !c.pending(to.caught_up)) c.when(to.behind, 0.0, to.caught_up);
+    set_flow(c, replica.backlog, rate_per_s - replica.max_writes_per_s);
+    if (rate_per_s < replica.max_writes_per_s && !c.is_pending(replica.catch_up_timer))
+      c.start_at_level(replica.backlog, 0.0, replica.catch_up_timer);
   }
 
-  /// What a former head has acknowledged beside its successor is lost when it stops.
-  void demote(Context& c) const {
-    bool acts = acting_former(c) != nullptr;
-    // Who stands in keeps what it has until the head takes over again.
-    acts = acts || (!plan_.promotes && !alive(c) && c.cell(plan_.old_acts) != 0);
-    if (c.cell(plan_.old_acts) != 0 && !acts) {
-      c.earn(plan_.lost, {1.0, kNone<LawId>, plan_.doomed});
-      empty(c, plan_.doomed);
+  /// Counts the writes of a second writer as lost once it steps down.
+  void drop_doomed_writes(Context& c) const {
+    bool has_second = find_second_writer(c) != nullptr;
+    // A stand-in keeps its writes until the primary is back.
+    has_second = has_second || (!plan_.promotes_standby && !primary_up(c) &&
+                                c.cell(plan_.has_second_writer) != 0);
+    if (c.cell(plan_.has_second_writer) != 0 && !has_second) {
+      c.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.doomed_writes});
+      clear(c, plan_.doomed_writes);
     }
-    c.set(plan_.old_acts, acts ? 1 : 0);
+    c.set(plan_.has_second_writer, has_second ? 1 : 0);
   }
 
-  void look_for_data(Context& c) const {
-    if (plan_.restored == kNone<TimerId>) return;
-    bool some = false;
-    bool usable = false;
+  void update_restore(Context& c) const {
+    if (plan_.restore_timer == kNone<TimerId>) return;
+    bool any_data = false;
+    bool any_usable = false;
     for (Size m = 0; m < count(); ++m) {
-      some = some || whole(c, m);
-      usable = usable || c.value(member(m).usable);
+      any_data = any_data || has_data(c, m);
+      any_usable = any_usable || c.value(member(m).usable);
     }
-    if (!some && c.cell(plan_.data_there) != 0) c.earn(plan_.data_loss, {});
-    c.set(plan_.data_there, some ? 1 : 0);
-    if (some || !usable) {
-      c.cancel(plan_.restored);
-    } else if (!c.pending(plan_.restored)) {
-      c.start(plan_.restored, plan_.restore);
+    if (!any_data && c.cell(plan_.data_exists) != 0) c.add_reward(plan_.data_losses, {});
+    c.set(plan_.data_exists, any_data ? 1 : 0);
+    if (any_data || !any_usable) {
+      c.cancel(plan_.restore_timer);
+    } else if (!c.is_pending(plan_.restore_timer)) {
+      c.start(plan_.restore_timer, plan_.restore_time);
     }
   }
 
-  /// Whether the primary serves. Where a replica is always stale, a primary that its clients cannot
-  /// reach counts as lost, so that `stale_promotion` applies to a network partition, too.
-  bool is_primary_serving(const Reading& r) const {
-    return alive(r) && (r.value(member(head(r)).could_serve) ||
-                        std::ranges::none_of(plan_.members, &Member::is_always_stale));
+  /// Returns true if the primary is up. If any replica is always stale, clients must also reach it,
+  /// so that `stale_promotion` applies to a network partition too.
+  bool is_primary_serving(const StateView& s) const {
+    return primary_up(s) && (s.value(member(primary(s)).could_serve) ||
+                             std::ranges::none_of(plan_.members, &Member::is_always_stale));
   }
 
-  /// Whether a replica may be promoted without the consent of `stale_promotion`.
-  bool is_up_to_date(const Reading& r, Size m) const {
-    const Member& to = member(m);
+  /// True if replica `m` is recent enough to be promoted without the consent of `stale_promotion`.
+  bool is_up_to_date(const StateView& s, Size m) const {
+    const Member& replica = member(m);
     // In a switchover the primary sends its last writes first.
-    if (to.is_always_stale && !(is_primary_serving(r) && connected(r, m))) return false;
-    const bool old = to.too_old != kNone<CellId> && r.cell(to.too_old) != 0;
-    const bool allowed = plan_.stale == Plan::Stale::within && !alive(r);
-    return !old && (r.cell(to.known) == 0 || allowed);
+    if (replica.is_always_stale && !(is_primary_serving(s) && is_connected(s, m))) return false;
+    const bool too_far = replica.lag_exceeded != kNone<CellId> && s.cell(replica.lag_exceeded) != 0;
+    const bool tolerated = plan_.stale_promotion == Plan::StalePromotion::within && !primary_up(s);
+    return !too_far && (s.cell(replica.known_behind) == 0 || tolerated);
   }
 
-  void consider_promotion(Context& c) const {
-    const Size h = head(c);
-    const bool head_alive = alive(c);
-    const bool head_serves = is_primary_serving(c);
-    bool somebody = false;  // who lacks no more than is allowed
-    bool stale = false;     // and who does
+  void update_promotable(Context& c) const {
+    const Size p = primary(c);
+    const bool is_alive = primary_up(c);
+    const bool is_serving = is_primary_serving(c);
+    bool any_current = false;  // a usable replica is up to date
+    bool any_stale = false;    // a usable replica is too far behind
     for (Size m = 0; m < count(); ++m) {
-      const Member& to = member(m);
-      if (m == h) continue;
-      if (!lacks(c, m)) {
-        c.set(to.known, 0);
-      } else if (!c.value(to.usable) || c.cell(to.diverged) != 0 ||
-                 (head_alive && reaches(c, h, m))) {
-        c.set(to.known, 1);
+      const Member& replica = member(m);
+      if (m == p) continue;
+      if (!is_behind(c, m)) {
+        c.set(replica.known_behind, 0);
+      } else if (!c.value(replica.usable) || c.cell(replica.has_diverged) != 0 ||
+                 (is_alive && reaches(c, p, m))) {
+        c.set(replica.known_behind, 1);
       }
-      if (!c.value(to.usable) || !whole(c, m)) continue;
-      const bool is_cut_off = head_alive && !head_serves && !c.value(to.could_serve);
-      if (!is_cut_off) (is_up_to_date(c, m) ? somebody : stale) = true;
+      if (!c.value(replica.usable) || !has_data(c, m)) continue;
+      const bool is_cut_off = is_alive && !is_serving && !c.value(replica.could_serve);
+      if (!is_cut_off) (is_up_to_date(c, m) ? any_current : any_stale) = true;
     }
-    if (plan_.allow_stale != kNone<TimerId>) {
-      if (head_serves || somebody || !stale) {
-        c.cancel(plan_.allow_stale);
-        if (head_serves) c.set(plan_.stale_may, 0);
-      } else if (c.cell(plan_.stale_may) == 0 && !c.pending(plan_.allow_stale)) {
-        c.start(plan_.allow_stale, plan_.stale_after);
+    if (plan_.stale_wait_timer != kNone<TimerId>) {
+      if (is_serving || any_current || !any_stale) {
+        c.cancel(plan_.stale_wait_timer);
+        if (is_serving) c.set(plan_.stale_wait_over, 0);
+      } else if (c.cell(plan_.stale_wait_over) == 0 && !c.is_pending(plan_.stale_wait_timer)) {
+        c.start(plan_.stale_wait_timer, plan_.stale_wait_time);
       }
     }
-    bool newest = false;  // it is not gone for good
+    bool has_newest = false;  // some member still stores the newest writes
     for (Size m = 0; m < count(); ++m) {
-      newest = newest || (whole(c, m) && (m == h || (!lacks(c, m) && !member(m).is_always_stale)));
+      has_newest = has_newest ||
+                   (has_data(c, m) && (m == p || (!is_behind(c, m) && !member(m).is_always_stale)));
     }
-    const bool stale_may = !head_serves && (plan_.stale == Plan::Stale::at_once ||
-                                            c.cell(plan_.stale_may) != 0 || !newest);
-    const bool may_serve = head_serves || somebody || !stale || stale_may || !plan_.promotes;
-    c.set(plan_.newest_there, may_serve ? 1 : 0);
+    const bool allow_stale =
+        !is_serving && (plan_.stale_promotion == Plan::StalePromotion::at_once ||
+                        c.cell(plan_.stale_wait_over) != 0 || !has_newest);
+    const bool unblocked =
+        is_serving || any_current || !any_stale || allow_stale || !plan_.promotes_standby;
+    c.set(plan_.not_blocked_by_lag, unblocked ? 1 : 0);
     for (Size m = 0; m < count(); ++m) {
-      const Member& to = member(m);
-      const bool fit = m == h || is_up_to_date(c, m) || stale_may || !plan_.promotes;
-      c.set(to.fit, whole(c, m) && fit ? 1 : 0);
+      const Member& replica = member(m);
+      const bool eligible = m == p || is_up_to_date(c, m) || allow_stale || !plan_.promotes_standby;
+      c.set(replica.is_promotable, has_data(c, m) && eligible ? 1 : 0);
       const int ranks = static_cast<int>(count());
-      c.set(to.worth, m == h ? 0 : lacks(c, m) ? ranks + c.cell(to.lacks) : to.rank);
+      c.set(replica.promotion_order, m == p            ? 0
+                                     : is_behind(c, m) ? ranks + c.cell(replica.missing_writes)
+                                                       : replica.lag_rank);
     }
   }
 
@@ -684,7 +690,7 @@ class Replication final : public Reaction {
 
 }  // namespace
 
-std::unique_ptr<const Reaction> replication(ReplicationPlan plan) {
+std::unique_ptr<const Reaction> make_replication(ReplicationPlan plan) {
   return std::make_unique<Replication>(std::move(plan));
 }
 

@@ -1,4 +1,4 @@
-// Replication: which copy has which writes, and which are lost when another copy takes over.
+// Primary-replica replication: which replica has which writes, and which a failover loses.
 #pragma once
 
 #include <limits>
@@ -11,112 +11,122 @@
 
 namespace nines {
 
-/// What a group of copies is made of. One of them, the head, has the newest writes; streams carry
-/// them to the others.
+/// One member, the primary, has the newest writes. Replication streams carry them to the others.
 struct ReplicationPlan {
-  enum class Mode : unsigned char { synchronous, asynchronous, periodic };
-  /// Where a copy stands: nothing between it and the head but what a stream always has under way;
-  /// without a stream; with one, and behind; written anew from the head.
-  enum Standing : int { kInStep, kAway, kCatchingUp, kCopying };
+  enum class SyncMode : unsigned char { synchronous, asynchronous, periodic };
+  /// A replica in kInSync trails the primary only by the normal lag of its stream. In kCatchingUp
+  /// it is connected but has a backlog; in kResyncing it is receiving a full copy of the data.
+  enum SyncState : int { kInSync, kDisconnected, kCatchingUp, kResyncing };
   struct Member {
-    SignalId usable{};       ///< it runs, whatever data it has
-    SignalId could_serve{};  ///< and its users would reach it
-    CellId active{};
-    CellId doing{};
-    CellId stale{};
-    std::vector<ModeId> destroying;     ///< modes that destroy what it has
-    std::vector<ModeId> hanging;        ///< in which it is heard, and acknowledges nothing
-    std::vector<SignalId> reach;        ///< by member; none: always; empty: all reach one another
-    SignalId stream = kNone<SignalId>;  ///< what carries writes to it works; none: always
-    std::optional<std::size_t> from;    ///< the copy that it gets them from; none: the head
-    Mode mode = Mode::asynchronous;
-    double most_per_s = std::numeric_limits<double>::infinity();  ///< writes that it can carry
-    bool degrades = false;  ///< synchronous, but for a time-out
-    /// It counts as stale even while it streams, because it may lack the last writes.
+    SignalId usable{};       ///< the member is running, with or without its data
+    SignalId could_serve{};  ///< usable, and reachable by clients
+    CellId is_active{};
+    CellId failover_state{};
+    CellId is_superseded{};
+    std::vector<ModeId> data_loss_modes;  ///< failure modes that destroy the member's data
+    /// Failure modes that stop acknowledgements but not heartbeats.
+    std::vector<ModeId> hang_modes;
+    std::vector<SignalId> can_reach;           ///< by member; kNone or empty: always reachable
+    SignalId stream_usable = kNone<SignalId>;  ///< its replication stream works; kNone: always
+    std::optional<std::size_t> upstream;  ///< member that it replicates from; empty: the primary
+    SyncMode mode = SyncMode::asynchronous;
+    /// Capacity of the member's replication stream.
+    double max_writes_per_s = std::numeric_limits<double>::infinity();
+    bool can_degrade = false;  ///< the primary stops waiting for this replica after `degrade_delay`
+    /// The replica counts as stale even while connected, because it may be missing the last writes.
     bool is_always_stale = false;
-    int rank = 0;                ///< among up-to-date replicas, the lowest rank is promoted first
-    LawId lag = kNone<LawId>;    ///< the window of `unsent`
-    LawId delay = kNone<LawId>;  ///< the window of `wire`
-    LawId every{};               ///< of a periodic stream: from snapshot to snapshot
-    LawId ship{};                ///< and until it has arrived
+    int lag_rank = 0;  ///< among up-to-date replicas, the lowest rank is promoted first
+    DistributionId lag = kNone<DistributionId>;  ///< how long a write stays in `unsent`
+    /// How long a write stays in `in_flight`.
+    DistributionId network_delay = kNone<DistributionId>;
+    DistributionId snapshot_interval{};  ///< only with periodic replication
+    DistributionId ship_time{};          ///< from taking a snapshot until the replica can use it
 
-    CellId standing{};
-    CellId lacks{};     ///< 0 nothing that was acknowledged, but for what is under way; k: of those
-                        ///< who do, it left its stream k-th last
-    CellId known{};     ///< that it lacks something is known
-    CellId diverged{};  ///< it has writes that are lost, and cannot follow as it is
-    CellId whole{};     ///< 0 while its data are gone
-    CellId fit{};       ///< it may be promoted
-    CellId fresh = kNone<CellId>;     ///< it may answer reads; none: however far behind
-    CellId worth{};                   ///< of those who are fit, the least has most
-    FluidId behind{};                 ///< acknowledged writes that it lacks
-    FluidId unsent = kNone<FluidId>;  ///< those that the head has not sent it, as it lags
-    FluidId wire = kNone<FluidId>;
-    double lags_too_far = 0.0;       ///< probability that its stream lags more than is allowed
-    CellId too_old = kNone<CellId>;  ///< it lacks more than that; none: nobody asks
-    TimerId grows_old = kNone<TimerId>;
-    TimerId too_stale = kNone<TimerId>;
-    TimerId caught_up = kNone<TimerId>;
-    TimerId copied = kNone<TimerId>;
-    TimerId snapshot = kNone<TimerId>;
-    TimerId shipped = kNone<TimerId>;
+    CellId sync_state{};
+    /// 0 if the replica is missing no writes beyond its normal lag. Otherwise a rank: 1 for the
+    /// replicas that fell behind most recently, 2 for the ones before them, and so on.
+    CellId missing_writes{};
+    CellId known_behind{};  ///< the group knows that this replica is missing writes
+    CellId has_diverged{};  ///< has writes that the primary does not; must rewind or resync
+    CellId has_data{};      ///< 0 from a loss of its data until the resync ends
+    CellId is_promotable{};
+    CellId is_fresh = kNone<CellId>;  ///< fresh enough to answer reads; kNone: no limit
+    CellId promotion_order{};         ///< the promotable member with the lowest value is promoted
+    FluidId backlog{};                ///< acknowledged writes that the replica is missing
+    FluidId unsent = kNone<FluidId>;  ///< acknowledged writes not yet sent to the replica
+    FluidId in_flight = kNone<FluidId>;
+    double excess_lag_probability = 0.0;  ///< P(lag > `promotion_lag_limit`)
+    CellId lag_exceeded = kNone<CellId>;  ///< 1 beyond `promotion_lag_limit`; kNone: no limit
+    TimerId lag_limit_timer = kNone<TimerId>;
+    TimerId staleness_timer = kNone<TimerId>;
+    TimerId catch_up_timer = kNone<TimerId>;
+    TimerId resync_timer = kNone<TimerId>;
+    TimerId snapshot_timer = kNone<TimerId>;
+    TimerId ship_timer = kNone<TimerId>;
   };
-  enum class Stale : unsigned char { never, at_once, after, within };
+  enum class StalePromotion : unsigned char { never, at_once, after, within };
 
   std::vector<Member> members;
-  /// Each behind whoever feeds it.
-  std::vector<std::size_t> in_order;
-  std::vector<CompiledWrites> sources;
-  std::vector<SignalId> takes_writes;  ///< by member: enough copies follow; empty: not asked
-  int acknowledged_by = 0;             ///< synchronous copies beside the head; 0: all there are
-  bool data_may_go = false;            ///< a copy may be without its data
-  bool promotes = true;  ///< else whoever takes over writes beside the head, which gets it all back
-  bool rewinds = false;  ///< one that has diverged drops what it has too much, and follows
-  /// Copies follow a primary that returns without its data before it is missed, and lose theirs.
-  bool follows_empty = false;
-  Stale stale = Stale::never;
-  LawId stale_after = kNone<LawId>;
-  LawId stale_within = kNone<LawId>;
-  LawId degrade_after = kNone<LawId>;  ///< none: never
-  bool waits_for_hung = false;         ///< whoever is still heard is not given up
-  LawId max_staleness = kNone<LawId>;  ///< of a copy that answers reads; none: any
-  LawId copy{};
-  LawId backup_every = kNone<LawId>;
-  SignalId backups = kNone<SignalId>;  ///< false while nothing makes any
-  LawId restore = kNone<LawId>;
+  /// Member indices, sorted so that each replica comes after its `upstream`.
+  std::vector<std::size_t> cascade_order;
+  std::vector<WriteSource> write_sources;
+  std::vector<SignalId> accepts_writes;  ///< by member: `min_replicas` is met; empty: not required
+  int required_acks = 0;                 ///< from synchronous replicas; 0: from all of them
+  bool can_lack_data = false;  ///< a failure or a slow resync can leave a member without data
+  /// If false, a standby takes writes without being promoted, and they are lost at failback.
+  bool promotes_standby = true;
+  bool rewinds_diverged = false;  ///< a diverged member drops its extra writes instead of resyncing
+  /// The replicas drop their data if the primary restarts empty before its failure is detected.
+  bool copies_empty_primary = false;
+  StalePromotion stale_promotion = StalePromotion::never;
+  /// With StalePromotion::after, the wait for a newer replica before a stale one is promoted.
+  DistributionId stale_wait_time = kNone<DistributionId>;
+  /// With StalePromotion::within, the longest span of writes that a promoted replica may miss.
+  DistributionId promotion_lag_limit = kNone<DistributionId>;
+  /// How long the primary waits for missing synchronous replicas; kNone: for ever.
+  DistributionId degrade_delay = kNone<DistributionId>;
+  bool waits_for_hung = false;  ///< never degrade while a missing replica still sends heartbeats
+  /// How long a replica that is missing writes keeps answering reads; kNone: no limit.
+  DistributionId max_staleness = kNone<DistributionId>;
+  DistributionId resync_time{};
+  DistributionId backup_interval = kNone<DistributionId>;
+  SignalId backups_working = kNone<SignalId>;  ///< false while no backups can be taken
+  DistributionId restore_time = kNone<DistributionId>;
 
-  CellId head{};
-  CellId head_alive{};    ///< it runs, has its data, and is in its role
-  CellId handed_to{};     ///< 1 + whoever the head hands its role over to; 0: nobody
-  CellId old_acts{};      ///< a former head is active still
-  CellId acknowledges{};  ///< enough copies do
-  CellId alone{};         ///< the head no longer waits for them
-  CellId stale_may{};
-  CellId data_there{};    ///< 0 while no copy is whole
-  CellId newest_there{};  ///< 0 while only copies are there that may not be promoted
-  FluidId doomed{};       ///< acknowledged by a former head beside its successor
+  CellId primary_index{};
+  CellId primary_alive{};      ///< the primary is running, has its data and holds its role
+  CellId handover_target{};    ///< 1 + index of the member being handed the role; 0: no handover
+  CellId has_second_writer{};  ///< a member other than the primary is active and takes writes
+  CellId can_acknowledge{};    ///< enough synchronous replicas are in sync, or degraded
+  CellId is_degraded{};        ///< the primary has stopped waiting for synchronous replicas
+  CellId stale_wait_over{};
+  CellId data_exists{};  ///< 0 while no member has its data
+  /// 0 while failover is blocked because all usable replicas are too stale.
+  CellId not_blocked_by_lag{};
+  FluidId doomed_writes{};  ///< acknowledged by a second writer, and lost when it steps down
   FluidId since_backup = kNone<FluidId>;
-  FluidId by_head = kNone<FluidId>;  ///< acknowledged by this head; none: no copy feeds another
-  TimerId settle{};
-  LawId at_once{};
-  TimerId degrade = kNone<TimerId>;
-  TimerId allow_stale = kNone<TimerId>;
-  TimerId backup = kNone<TimerId>;
-  TimerId restored = kNone<TimerId>;
-  MeasureId lost{};
-  MeasureId data_loss{};
-  MeasureId head_failed{};
+  /// Writes acknowledged since the last promotion; kNone: no cascading replicas.
+  FluidId primary_writes = kNone<FluidId>;
+  TimerId settle_timer{};
+  DistributionId zero_delay{};
+  TimerId degrade_timer = kNone<TimerId>;
+  TimerId stale_wait_timer = kNone<TimerId>;
+  TimerId backup_timer = kNone<TimerId>;
+  TimerId restore_timer = kNone<TimerId>;
+  MeasureId lost_writes{};
+  MeasureId data_losses{};
+  MeasureId primary_failures{};
 };
 
-/// Follows the writes of a group: how far each copy is behind, what is lost at a promotion, who may
-/// be promoted, whether a write is acknowledged.
+/// Returns the reaction that tracks how far each replica is behind, which replicas may be promoted,
+/// whether writes are acknowledged, and how many writes a promotion loses.
 ///
-/// A write that is acknowledged is lost when a copy is promoted that does not have it: it was not
-/// sent (the stream lags), it is on the wire still, or the copy had been without a stream. It is
-/// not lost as long as its holder may return as the head.
-std::unique_ptr<const Reaction> replication(ReplicationPlan plan);
+/// An acknowledged write is lost when a replica is promoted without it: the write was unsent or in
+/// flight, or the replica was disconnected. Until a promotion the primary may return with the
+/// write, so it does not count as lost.
+std::unique_ptr<const Reaction> make_replication(ReplicationPlan plan);
 
-/// The keys of a stream: how far it lags, what it can carry.
+/// Returns the YAML keys of a replication stream, such as `mode`, `lag` and `bandwidth`.
 std::vector<Parameter> stream_keys();
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// When: the beginnings of what is planned or expected. Work, experiments, surges and scripted
-// faults say it alike.
+// Schedules: the `when` key, which gives the start times of maintenance, experiments, surges and
+// scripted faults.
 #pragma once
 
 #include <cmath>
@@ -10,24 +10,26 @@
 
 namespace nines {
 
-/// The key `when`. `what`: "the work"; `hours`: what `hours` means to it.
-Parameter when_key(const std::string& what, std::string hours);
+/// Declares the `when` key. `subject` names the event in help texts, for example "the work".
+Parameter when_key(const std::string& subject, std::string hours_help);
 
 struct Schedule {
-  double first_s = 0.0;  ///< the first beginning, without its phase; 0 if it is at random
-  double phase_s = 0.0;
-  LawPtr first;         ///< from the start of a run to the first beginning
-  LawPtr every;         ///< from one beginning to the next
-  double open_s = 0.0;  ///< how long its hours last
-  /// After how long the beginnings repeat. 0: they come at random; infinite: there is one.
+  double first_start_s = 0.0;  ///< before jitter is added; 0 for a random schedule
+  double max_jitter_s = 0.0;
+  DistributionPtr first_start;  ///< from the start of a run, including jitter
+  DistributionPtr interval;     ///< between two consecutive starts
+  double window_s = 0.0;        ///< length of the window given by `hours`
+  /// The period with which the start times repeat. 0: random starts; infinity: a single start.
   double period_s = 0.0;
-  bool at_random() const { return period_s == 0; }
-  bool once() const { return std::isinf(period_s); }
+  bool is_random() const { return period_s == 0; }
+  bool is_one_off() const { return std::isinf(period_s); }
 };
-/// Of a map that has `when`, or is a scripted fault with `at` in its place.
-Schedule schedule_of(const Settings& planned);
+/// Reads the `when` key of `settings`, or a scripted fault's older keys `at`, `phase` and `every`.
+Schedule schedule_of(const Settings& settings);
 
-/// The key that has the days of a `when`: `days`, or its older form.
-inline const char* days_key(const Settings& when) { return when.says("days") ? "days" : "day"; }
+/// Returns the key under which `when` gives its days: `days`, or the older `day`.
+inline const char* days_key(const Settings& when) {
+  return when.has_or_invalid("days") ? "days" : "day";
+}
 
 }  // namespace nines

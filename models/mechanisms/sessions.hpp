@@ -1,5 +1,5 @@
-// Sessions: what users would lose if a server went away. Each lives on one member of a group, on
-// several, or in a store; it is lost when all its copies are.
+// User sessions, which live on one member of a group, on several members or in a session store. A
+// session is lost when all of its replicas are lost.
 #pragma once
 
 #include <optional>
@@ -9,26 +9,26 @@
 
 namespace nines {
 
-/// The key `sessions` of a group: where the sessions of its services live.
+/// Declares the `sessions` key of a group, which says where sessions are stored.
 Parameter sessions_key();
 
 /// A group whose members hold sessions.
 struct SessionHolder {
   const CompiledGroup* group = nullptr;
-  int copies = 1;
+  int replicas = 1;
 };
 
 struct SessionsSpec {
   std::string service;
-  double population = 0.0;  ///< that there would be if none were lost
-  /// Mean; exponential. None: sessions are spread evenly at all times, and replaced when lost.
-  std::optional<double> length_s;
-  std::vector<SessionHolder> holders;  ///< that share the population evenly
-  SignalId store = kNone<SignalId>;    ///< where they live, if not on the members
+  double population = 0.0;  ///< number of open sessions if none were lost
+  /// Lengths are exponential. nullopt: sessions are always spread evenly, and replaced when lost.
+  std::optional<double> mean_length_s;
+  std::vector<SessionHolder> holders;   ///< groups that share the population evenly
+  SignalId store_up = kNone<SignalId>;  ///< kNone: sessions live on the members
 };
 
-/// The number of sessions on a member, a group or the store is a fluid: it tends to its share of
-/// the population at the rate of a session's end (Little's law gives the arrivals).
+/// Adds the reaction that counts lost sessions. The sessions on a member, group or store are a
+/// fluid that tends to its share of the population at rate 1 / `mean_length_s` (Little's law).
 CompiledSessions compile_sessions(const SessionsSpec& spec, ModelBuilder& model);
 
 }  // namespace nines

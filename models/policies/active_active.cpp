@@ -1,16 +1,16 @@
-// Active-active: all members serve at once; the group stands while enough of them are up. Whoever
-// deals requests out has a view of the members, which may be behind the truth.
+// Active-active policy: all members serve at once, and the group is available while enough are up.
+// The load balancer keeps its own list of healthy members, which can be out of date.
 #include <algorithm>
 #include <cmath>
 #include <memory>
 
 #include <fmt/format.h>
 
+#include "models/mechanisms/autoscaling.hpp"
 #include "models/mechanisms/overload.hpp"
 #include "models/mechanisms/provisioning.hpp"
-#include "models/mechanisms/scaling.hpp"
+#include "models/mechanisms/rotation.hpp"
 #include "models/mechanisms/sessions.hpp"
-#include "models/mechanisms/views.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -18,385 +18,407 @@
 namespace nines {
 namespace {
 
-bool has_views(const Settings& settings) {
+bool tracks_rotation(const Settings& settings) {
   return !detects_perfectly(settings) || settings.has("backup") || settings.has("sessions");
 }
 
-/// Whether requests that a member does not take are tried there again until it is marked down, or
-/// longer.
-bool stays_there(const Settings& settings) {
+/// True if a failed request is retried on the same member, at least until that is marked down.
+bool retries_same_member(const Settings& settings) {
   const std::string& redispatch = settings.text("redispatch");
   return settings.number("retries") > 0 &&
-         (redispatch == "once_down" || (redispatch == "never" && settings.given("retries")));
+         (redispatch == "once_down" || (redispatch == "never" && settings.is_explicit("retries")));
 }
 
-bool pauses(const Settings& settings) {
-  const LawPtr& takeover = settings.law("takeover");
-  return takeover->mean() > 0 || settings.number("automatic") < 1.0;
+bool has_failover_pause(const Settings& settings) {
+  const DistributionPtr& failover_time = settings.distribution("takeover");
+  return failover_time->mean() > 0 || settings.number("automatic") < 1.0;
 }
 
-void take_balance(CompiledGroup& group, const Settings& settings) {
-  CompiledGroup::Balance& balance = group.balance;
-  using By = CompiledGroup::Balance::By;
-  const std::string& how = settings.text("balance");
-  balance.by = how == "weighted"            ? By::weights
-               : how == "least_connections" ? By::connections
-                                            : By::even;
+void configure_balancing(CompiledGroup& group, const Settings& settings) {
+  CompiledGroup::LoadBalancing& balance = group.balancing;
+  using By = CompiledGroup::LoadBalancing::Algorithm;
+  const std::string& method = settings.text("balance");
+  balance.algorithm = method == "weighted"            ? By::weighted
+                      : method == "least_connections" ? By::least_connections
+                                                      : By::even;
   if (settings.has("weights")) balance.weights = settings.numbers("weights");
   balance.skew = settings.number_or("skew", 0.0);
   if (settings.has("backup")) {
     for (const CompiledGroup::Member& member : group.members) {
-      const std::vector<NamedAt>& names = settings.names("backup");
-      balance.backup.push_back(std::ranges::any_of(
-          names, [&](const NamedAt& name) { return name.name == member.name(); }));
+      const std::vector<LocatedName>& names = settings.names("backup");
+      balance.is_backup.push_back(std::ranges::any_of(
+          names, [&](const LocatedName& name) { return name.name == member.name(); }));
     }
   }
-  // HAProxy Configuration Manual, `retries`, `option redispatch`: after a failure to connect the
-  // same server is tried again, after a pause if it refused; the last try, or each, goes to another
-  // one. One that has accepted and hangs is not retried.
-  const double tries = settings.number("retries");
+  // HAProxy Configuration Manual, `retries`, `option redispatch`: after a failed connection the
+  // same server is tried again, with a pause if it refused. The last try, or every try, goes to
+  // another server. A request that was accepted and then hangs is not retried.
+  const double retries = settings.number("retries");
   const std::string& redispatch = settings.text("redispatch");
-  const double same = stays_there(settings)  ? tries  // on that server
-                      : redispatch == "last" ? std::max(0.0, tries - 1)
-                                             : 0.0;
-  const double gives_up_s = settings.number("gives_up_after");
+  const double same_member_retries = retries_same_member(settings) ? retries
+                                     : redispatch == "last"        ? std::max(0.0, retries - 1)
+                                                                   : 0.0;
+  const double give_up_s = settings.number("gives_up_after");
   const double connect_s = settings.number("connect_timeout");
-  const double refused_s = same * std::min(1.0, connect_s);
-  const double silent_s = (same + 1) * connect_s;
-  // What is answered at once takes a millisecond: that of a machine next to it.
-  constexpr double kAtOnce_s = 1e-3;
-  balance.fails_after_s = {std::min(std::max(refused_s, kAtOnce_s), gives_up_s), gives_up_s,
-                           std::min(silent_s, gives_up_s), kAtOnce_s};
-  if (redispatch == "never" || redispatch == "once_down" || tries < 1) return;
-  balance.retried[0] = refused_s < gives_up_s;
-  balance.retried[2] = silent_s < gives_up_s;
+  const double refused_s = same_member_retries * std::min(1.0, connect_s);
+  const double silent_s = (same_member_retries + 1) * connect_s;
+  // An immediate error takes one millisecond, the round trip to a nearby machine.
+  constexpr double kImmediateResponse_s = 1e-3;
+  balance.fails_after_s = {std::min(std::max(refused_s, kImmediateResponse_s), give_up_s),
+                           give_up_s, std::min(silent_s, give_up_s), kImmediateResponse_s};
+  if (redispatch == "never" || redispatch == "once_down" || retries < 1) return;
+  balance.retried_elsewhere[0] = refused_s < give_up_s;
+  balance.retried_elsewhere[2] = silent_s < give_up_s;
 }
 
-// ---- What it becomes ---------------------------------------------------------------------------
+// ---- Compilation ----
 
-/// A signal that is false while the group waits for that.
-SignalId add_wait(CompiledGroup& group, const char* what, const std::string& of,
+/// Adds and returns a signal that is false while the group waits for the phase named `label`.
+SignalId add_wait(CompiledGroup& group, const char* label, const std::string& suffix,
                   ModelBuilder& model) {
-  const CellId cell = model.cell({group.name + "/" + what + of, 0, 1, 1});
-  group.waits.emplace_back(model.flag(cell), what);
+  const CellId cell = model.add_cell({group.name + "/" + label + suffix, 0, 1, 1});
+  group.waits.emplace_back(model.nonzero_signal(cell), label);
   return group.waits.back().first;
 }
 
-void prepare_views(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+void prepare_rotation(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   const Detection detection = detection_of(settings, group.members.size());
   for (CompiledGroup::Member& member : group.members) {
-    member.active = model.cell({group.name + "/view/" + member.name(), 0, 1, 1});
-    if (stays_there(settings)) {
-      member.asked = model.cell({group.name + "/asked/" + member.name(), 0, 1, 1});
+    member.active = model.add_cell({group.name + "/view/" + member.name(), 0, 1, 1});
+    if (retries_same_member(settings)) {
+      member.receives_requests = model.add_cell({group.name + "/asked/" + member.name(), 0, 1, 1});
     }
-    const SignalId unnoticed = add_wait(group, "detection", "/" + member.name(), model);
+    const SignalId no_undetected_failure = add_wait(group, "detection", "/" + member.name(), model);
     add_wait(group, "return", "/" + member.name(), model);
-    group.failovers.watched.push_back(
-        {unnoticed, model.measure(group.name + "/noticed/" + member.name())});
+    group.failovers.monitored.push_back(
+        {no_undetected_failure, model.add_measure(group.name + "/noticed/" + member.name())});
   }
-  for (const auto& laws : detection.notice) {
-    for (const LawPtr& law : laws) {
-      if (law) group.longest_wait_s = std::max(group.longest_wait_s, law->mean());
+  for (const auto& delays : detection.detection_delays) {
+    for (const DistributionPtr& delay : delays) {
+      if (delay) group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, delay->mean());
     }
   }
-  for (const LawPtr& law : detection.back) {
-    group.longest_wait_s = std::max(group.longest_wait_s, law->mean());
+  for (const DistributionPtr& delay : detection.recovery_delays) {
+    group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, delay->mean());
   }
-  group.failovers.unfounded = model.measure(group.name + "/false alarms");
+  group.failovers.false_alarms = model.add_measure(group.name + "/false alarms");
 }
 
-void prepare_pause(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+void prepare_failover_pause(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   group.conditions.push_back(add_wait(group, "takeover", "", model));
   group.conditions.push_back(add_wait(group, "by hand", "", model));
-  group.pauses = group.conditions;
-  group.longest_wait_s = std::max(group.longest_wait_s, settings.law("takeover")->mean());
+  group.pause_conditions = group.conditions;
+  group.longest_mean_wait_s =
+      std::max(group.longest_mean_wait_s, settings.distribution("takeover")->mean());
   if (settings.has("otherwise")) {
-    group.longest_wait_s = std::max(group.longest_wait_s, settings.law("otherwise")->mean());
+    group.longest_mean_wait_s =
+        std::max(group.longest_mean_wait_s, settings.distribution("otherwise")->mean());
   }
-  group.failovers.begun = model.measure(group.name + "/failovers");
-  group.failovers.done = model.measure(group.name + "/failovers done");
-  group.failovers.failed = model.measure(group.name + "/failed failovers");
+  group.failovers.started = model.add_measure(group.name + "/failovers");
+  group.failovers.completed = model.add_measure(group.name + "/failovers done");
+  group.failovers.failed = model.add_measure(group.name + "/failed failovers");
 }
 
-void prepare_active(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  group.need = static_cast<int>(settings.number("need"));
-  group.tells_use = settings.has("scaling") && !goes_by_schedule(settings.record("scaling"));
-  take_balance(group, settings);
-  if (has_views(settings)) prepare_views(group, settings, model);
-  if (pauses(settings)) prepare_pause(group, settings, model);
-  if (settings.has("overload")) prepare_overload(group, settings.record("overload"), model);
+void prepare_active_active(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+  group.min_healthy = static_cast<int>(settings.number("need"));
+  group.needs_usage = settings.has("scaling") && !scales_by_schedule(settings.map("scaling"));
+  configure_balancing(group, settings);
+  if (tracks_rotation(settings)) prepare_rotation(group, settings, model);
+  if (has_failover_pause(settings)) prepare_failover_pause(group, settings, model);
+  if (settings.has("overload")) prepare_overload(group, settings.map("overload"), model);
 }
 
-LawId law_if_any(const LawPtr& law, ModelBuilder& model) {
-  return law ? model.law(law) : kNone<LawId>;
+DistributionId add_distribution_if_set(const DistributionPtr& distribution, ModelBuilder& model) {
+  return distribution ? model.add_distribution(distribution) : kNone<DistributionId>;
 }
 
-/// Members are marked down by the requests that fail, of which each in view gets its share.
-void count_errors(ViewPlan& plan, const CompiledGroup& group, double offered_per_s,
-                  const Detection& detection, ModelBuilder& model) {
+/// Computes the time until failed requests mark a member down, for each size of the rotation.
+void add_error_limit_delays(RotationPlan& plan, const CompiledGroup& group, double offered_per_s,
+                            const Detection& detection, ModelBuilder& model) {
   for (const CompiledGroup::Member& other : group.members) {
-    plan.views.push_back(other.active);
-    const auto in_view = static_cast<double>(plan.views.size());
-    auto& laws = plan.after_errors.emplace_back();
-    for (std::size_t k = 0; k < kLooks; ++k) {
-      const double takes_s = detection.error_takes_s[k];
-      laws[k] = std::isfinite(takes_s)
-                    ? model.law(after_errors(*detection.errors, offered_per_s / in_view, takes_s))
-                    : kNone<LawId>;
+    plan.rotation_cells.push_back(other.active);
+    const auto rotation_size = static_cast<double>(plan.rotation_cells.size());
+    auto& delays = plan.error_limit_delays.emplace_back();
+    for (std::size_t k = 0; k < kSignCount; ++k) {
+      const double error_time_s = detection.request_failure_s[k];
+      delays[k] = std::isfinite(error_time_s)
+                      ? model.add_distribution(time_to_error_limit(
+                            *detection.error_limit, offered_per_s / rotation_size, error_time_s))
+                      : kNone<DistributionId>;
     }
   }
 }
 
-/// HAProxy 2.6, `back_handle_st_cer`: after a refusal there is a pause of a second, or of `timeout
-/// connect` if that is less; after silence there is none.
-ViewPlan::Retries retries_of(const CompiledGroup& group, const CompiledGroup::Member& member,
-                             const Settings& settings, ModelBuilder& model) {
-  const std::string of = group.name + "/" + member.name();
-  ViewPlan::Retries retries;
-  retries.asked = member.asked;
-  retries.failing = model.cell({of + "/refuses", 0, 1, 0});
-  retries.waiting = model.timer(of + "/tried again");
-  retries.lost = model.timer(of + "/given up");
-  retries.leave = settings.text("redispatch") == "once_down";
-  retries.lasts.fill(kNone<LawId>);
-  retries.lasts[static_cast<std::size_t>(Looks::refused)] =
-      model.law(deterministic(group.balance.fails_after_s[0]));
-  retries.lasts[static_cast<std::size_t>(Looks::silent)] =
-      model.law(deterministic(group.balance.fails_after_s[2]));
+/// HAProxy 2.6, `back_handle_st_cer`: a retry after a refusal waits one second, or `timeout
+/// connect` if that is shorter. A retry after a timeout does not wait.
+RotationPlan::RetryPlan make_retry_plan(const CompiledGroup& group,
+                                        const CompiledGroup::Member& member,
+                                        const Settings& settings, ModelBuilder& model) {
+  const std::string prefix = group.name + "/" + member.name();
+  RotationPlan::RetryPlan retries;
+  retries.gets_requests = member.receives_requests;
+  retries.is_failing = model.add_cell({prefix + "/refuses", 0, 1, 0});
+  retries.first_retry_timer = model.add_timer(prefix + "/tried again");
+  retries.last_retry_timer = model.add_timer(prefix + "/given up");
+  retries.redispatch_once_down = settings.text("redispatch") == "once_down";
+  retries.retry_times.fill(kNone<DistributionId>);
+  retries.retry_times[static_cast<std::size_t>(ObservedSign::refused)] =
+      model.add_distribution(deterministic(group.balancing.fails_after_s[0]));
+  retries.retry_times[static_cast<std::size_t>(ObservedSign::silent)] =
+      model.add_distribution(deterministic(group.balancing.fails_after_s[2]));
   return retries;
 }
 
-/// Follows how one member looks to who deals out the requests. Returns that it is in view.
-SignalId react_view(const CompiledGroup& group, const GroupView& view, const Detection& detection,
-                    const Settings& settings, std::size_t i, ModelBuilder& model) {
+/// Adds the reaction that marks member `i` down and up. Returns its in-rotation signal.
+SignalId add_rotation_tracker(const CompiledGroup& group, const PolicyInputs& inputs,
+                              const Detection& detection, const Settings& settings, std::size_t i,
+                              ModelBuilder& model) {
   const CompiledGroup::Member& member = group.members[i];
-  const std::string of = group.name + "/" + member.name();
-  ViewPlan plan;
-  plan.well = view.could_serve[i];
+  const std::string prefix = group.name + "/" + member.name();
+  RotationPlan plan;
+  plan.is_healthy = inputs.could_serve[i];
   plan.usable = member.usable;
   if (member.component != nullptr) {
-    plan.stays = member.component->stays;
-    plan.announced = member.component->announced;
+    plan.not_leaving = member.component->not_leaving;
+    plan.drain_announced = member.component->drain_announced;
   }
-  plan.sight = Sight(member, detection);
-  plan.view = member.active;
-  plan.noticed = model.cell_of(group.waits[2 * i].first);
-  plan.welcomed = model.cell_of(group.waits[2 * i + 1].first);
-  plan.found = group.failovers.watched[i].noticed;
-  plan.looked = model.cell({group.name + "/looked/" + member.name(), 0, kAnnounced, 0});
-  plan.notice = model.timer(of + "/notice");
-  plan.back = model.timer(of + "/back");
-  for (std::size_t k = 0; k < kLooks; ++k) {
-    plan.down[k] = law_if_any(detection.notice[0][k], model);
-    plan.up[k] = law_if_any(detection.back[k], model);
-    // Without memory it does not matter how far a cycle has come.
-    const bool in_step = plan.up[k] != kNone<LawId> && !model.law(plan.up[k]).memoryless_rate();
-    plan.cycle_s[k] = in_step ? detection.cycle_s[k] : 0.0;
+  plan.sign_classifier = SignClassifier(member, detection);
+  plan.in_rotation = member.active;
+  plan.no_undetected_failure = model.cell_of_flag(group.waits[2 * i].first);
+  plan.no_undetected_recovery = model.cell_of_flag(group.waits[2 * i + 1].first);
+  plan.detections = group.failovers.monitored[i].detections;
+  plan.last_sign = model.add_cell({group.name + "/looked/" + member.name(), 0, kAnnounced, 0});
+  plan.detection_timer = model.add_timer(prefix + "/notice");
+  plan.mark_up_timer = model.add_timer(prefix + "/back");
+  for (std::size_t k = 0; k < kSignCount; ++k) {
+    plan.mark_down_delays[k] = add_distribution_if_set(detection.detection_delays[0][k], model);
+    plan.mark_up_delays[k] = add_distribution_if_set(detection.recovery_delays[k], model);
+    // With a memoryless delay, the phase of the check cycle does not matter.
+    const bool phase_matters = plan.mark_up_delays[k] != kNone<DistributionId> &&
+                               !model.distribution(plan.mark_up_delays[k]).memoryless_rate();
+    plan.check_cycle_s[k] = phase_matters ? detection.check_cycle_s[k] : 0.0;
   }
-  plan.clock = NoticeClock(of, plan.down, model);
-  plan.left_out = law_if_any(detection.left_out, model);
-  if (detection.errors) {
-    plan.errors = model.timer(of + "/errors");
-    count_errors(plan, group, view.offered_per_s, detection, model);
+  plan.detection_clock = DetectionClock(prefix, plan.mark_down_delays, model);
+  plan.ejection_time = add_distribution_if_set(detection.ejection_time, model);
+  if (detection.error_limit) {
+    plan.error_limit_timer = model.add_timer(prefix + "/errors");
+    add_error_limit_delays(plan, group, inputs.offered_per_s, detection, model);
   }
-  if (stays_there(settings)) plan.retries = retries_of(group, member, settings, model);
-  plan.alarm = kNone<TimerId>;
-  if (detection.false_alarm) {
-    plan.alarm = model.timer(of + "/false alarm",
-                             group.name + " marks " + member.name() + " down by mistake");
-    model.spontaneous(plan.alarm, "false alarms");
-    plan.false_alarm = law_if_any(detection.false_alarm, model);
-    plan.up_after_false_alarm = law_if_any(detection.back_after_false_alarm, model);
-    plan.unfounded = group.failovers.unfounded;
+  if (retries_same_member(settings)) plan.retries = make_retry_plan(group, member, settings, model);
+  plan.false_alarm_timer = kNone<TimerId>;
+  if (detection.time_to_false_alarm) {
+    plan.false_alarm_timer = model.add_timer(
+        prefix + "/false alarm", group.name + " marks " + member.name() + " down by mistake");
+    model.mark_spontaneous(plan.false_alarm_timer, "false alarms");
+    plan.false_alarm_interval = add_distribution_if_set(detection.time_to_false_alarm, model);
+    plan.false_alarm_duration = add_distribution_if_set(detection.false_alarm_duration, model);
+    plan.false_alarms = group.failovers.false_alarms;
   }
-  const SignalId seen = model.flag(member.active);
-  Watches watches{{plan.well}, plan.sight.modes()};
-  watches.follow(plan.usable);
-  watches.follow(plan.stays);
-  if (plan.announced != kNone<CellId>) watches.cells.push_back(plan.announced);
-  for (const SignalId signal : plan.sight.beneath()) watches.follow(signal);
-  model.reaction(of + "#check", view_of_member(std::move(plan)), watches);
-  return seen;
+  const SignalId in_rotation = model.nonzero_signal(member.active);
+  WatchList watches{{plan.is_healthy}, plan.sign_classifier.modes()};
+  watches.add_signal(plan.usable);
+  watches.add_signal(plan.not_leaving);
+  if (plan.drain_announced != kNone<CellId>) watches.cells.push_back(plan.drain_announced);
+  for (const SignalId signal : plan.sign_classifier.infrastructure_signals())
+    watches.add_signal(signal);
+  model.add_reaction(prefix + "#check", make_rotation_tracker(std::move(plan)), watches);
+  return in_rotation;
 }
 
-/// `seen`: by member, that it is in view, or well.
-void react_pause(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                 std::vector<SignalId> seen, ModelBuilder& model) {
-  PausePlan plan;
-  plan.well = view.could_serve;
-  const std::size_t first = has_views(settings) ? 2 * group.members.size() : 0;
-  plan.taking = model.cell_of(group.waits[first].first);
-  plan.by_hand = model.cell_of(group.waits[first + 1].first);
-  plan.takeover = model.law(settings.law("takeover"));
-  plan.automatic = settings.number("automatic");
-  if (settings.has("otherwise")) plan.otherwise = model.law(settings.law("otherwise"));
-  plan.timer = model.timer(group.name + "/takeover");
-  group.done_by(settings.crew("otherwise"), plan.timer, plan.otherwise);
+/// `in_rotation` has one signal per member; with perfect detection it is the member's health.
+void add_failover_pause(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
+                        std::vector<SignalId> in_rotation, ModelBuilder& model) {
+  FailoverPausePlan plan;
+  plan.is_healthy = inputs.could_serve;
+  const std::size_t first_wait = tracks_rotation(settings) ? 2 * group.members.size() : 0;
+  plan.not_failing_over = model.cell_of_flag(group.waits[first_wait].first);
+  plan.not_awaiting_operator = model.cell_of_flag(group.waits[first_wait + 1].first);
+  plan.failover_time = model.add_distribution(settings.distribution("takeover"));
+  plan.automatic_probability = settings.number("automatic");
+  if (settings.has("otherwise"))
+    plan.manual_failover_time = model.add_distribution(settings.distribution("otherwise"));
+  plan.pause_timer = model.add_timer(group.name + "/takeover");
+  group.add_crew_task(settings.crew("otherwise"), plan.pause_timer, plan.manual_failover_time);
   for (const CompiledGroup::Member& member : group.members) {
-    plan.counted.push_back(model.cell({group.name + "/counted/" + member.name(), 0, 1, 1}));
+    plan.was_in_rotation.push_back(
+        model.add_cell({group.name + "/counted/" + member.name(), 0, 1, 1}));
   }
-  plan.begun = group.failovers.begun;
-  plan.done = group.failovers.done;
-  plan.failed = group.failovers.failed;
-  Watches watches;
-  watches.signals = view.could_serve;
-  for (const SignalId signal : seen) watches.follow(signal);
-  plan.members = std::move(seen);
-  model.reaction(group.name + "#takeover", pause_of_group(std::move(plan)), watches);
+  plan.failovers_started = group.failovers.started;
+  plan.failovers_completed = group.failovers.completed;
+  plan.failovers_aborted = group.failovers.failed;
+  WatchList watches;
+  watches.signals = inputs.could_serve;
+  for (const SignalId signal : in_rotation) watches.add_signal(signal);
+  plan.in_rotation = std::move(in_rotation);
+  model.add_reaction(group.name + "#takeover", make_failover_pause(std::move(plan)), watches);
 }
 
-void react_active(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                  ModelBuilder& model) {
+void add_active_active_reactions(CompiledGroup& group, const PolicyInputs& inputs,
+                                 const Settings& settings, ModelBuilder& model) {
   const Detection detection = detection_of(settings, group.members.size());
-  std::vector<SignalId> seen = view.could_serve;
-  for (std::size_t i = 0; has_views(settings) && i < group.members.size(); ++i) {
-    seen[i] = react_view(group, view, detection, settings, i, model);
+  std::vector<SignalId> in_rotation = inputs.could_serve;
+  for (std::size_t i = 0; tracks_rotation(settings) && i < group.members.size(); ++i) {
+    in_rotation[i] = add_rotation_tracker(group, inputs, detection, settings, i, model);
   }
-  if (pauses(settings)) react_pause(group, view, settings, std::move(seen), model);
-  if (settings.has("overload")) compile_overload(group, view, settings.record("overload"), model);
-  if (settings.has("scaling")) compile_scaling(group, view, settings.record("scaling"), model);
+  if (has_failover_pause(settings))
+    add_failover_pause(group, inputs, settings, std::move(in_rotation), model);
+  if (settings.has("overload")) compile_overload(group, inputs, settings.map("overload"), model);
+  if (settings.has("scaling")) compile_scaling(group, inputs, settings.map("scaling"), model);
 }
 
-// ---- What does not fit together ----------------------------------------------------------------
+// ---- Validation ----
 
-/// Errors are counted in requests: their rate must be known.
-void errors_come(const Rules& rules, const std::string& how) {
-  const Settings& s = rules.settings();
-  const Setting& at = s.at("detection");
-  bool passed = false;
-  for (const PassingFacts& passing : rules.group().passing) {
-    if (!passing.at_once || !(passing.offered_per_s > 0)) continue;
-    passed = true;
-    if (passing.profile->empty() && !passing.changes) continue;
-    rules.tell(at, fmt::format("'detection': errors of requests whose rate changes over the day "
-                               "are not supported yet: service '{}' has {}",
-                               passing.service,
-                               passing.profile->empty() ? "surges or growth" : "a profile"));
+/// Checks that the request rate per member is known, which detection by failed requests needs.
+void check_error_detection(const GroupValidator& validator, const std::string& method) {
+  const Settings& s = validator.settings();
+  const Setting& setting = s.at("detection");
+  bool has_traffic = false;
+  for (const TrafficFacts& traffic : validator.group().traffic) {
+    if (!traffic.is_direct || !(traffic.offered_per_s > 0)) continue;
+    has_traffic = true;
+    if (traffic.load_profile->empty() && !traffic.has_surges_or_growth) continue;
+    validator.report(setting,
+                     fmt::format("'detection': errors of requests whose rate changes over the day "
+                                 "are not supported yet: service '{}' has {}",
+                                 traffic.service,
+                                 traffic.load_profile->empty() ? "surges or growth" : "a profile"));
     return;
   }
-  const bool even = s.has("balance") && s.text("balance") == "round_robin" && !s.has("backup");
-  if (!even) {
-    rules.tell(at,
-               "'detection': errors of requests are supported with round robin and without "
-               "backups: the rate of each member must be known");
+  const bool is_round_robin =
+      s.has("balance") && s.text("balance") == "round_robin" && !s.has("backup");
+  if (!is_round_robin) {
+    validator.report(setting,
+                     "'detection': errors of requests are supported with round robin and without "
+                     "backups: the rate of each member must be known");
     return;
   }
-  if (!passed) {
-    rules.tell(at,
-               fmt::format("'detection': no service with a workload passes group '{}', so no "
-                           "request can fail",
-                           rules.group().name),
-               hint_of_load(rules.group()));
+  if (!has_traffic) {
+    validator.report(setting,
+                     fmt::format("'detection': no service with a workload passes group '{}', so no "
+                                 "request can fail",
+                                 validator.group().name),
+                     workload_hint(validator.group()));
   }
-  if (how == "passive" && s.has("redispatch") && s.text("redispatch") == "never") {
-    rules.tell(at,
-               "'detection: passive' tries a member with a request, which must then go to another",
-               "write redispatch: each");
+  if (method == "passive" && s.has("redispatch") && s.text("redispatch") == "never") {
+    validator.report(
+        setting,
+        "'detection: passive' tries a member with a request, which must then go to another",
+        "write redispatch: each");
   }
 }
 
-void backup_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
-  const GroupFacts& group = rules.group();
-  std::size_t found = 0;
-  for (const NamedAt& name : s.names("backup")) {
+void check_backups(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  const GroupFacts& group = validator.group();
+  std::size_t backup_count = 0;
+  for (const LocatedName& name : s.names("backup")) {
     if (group.has_member(name.name)) {
-      ++found;
+      ++backup_count;
     } else {
-      rules.tell(name.place, fmt::format("'{}' is no member of group '{}'", name.name, group.name));
+      validator.report(name.span,
+                       fmt::format("'{}' is no member of group '{}'", name.name, group.name));
     }
   }
-  if (found >= group.members.size()) {
-    rules.tell(s.at("backup"), "every member is a backup; expected one that is not");
-  } else if (const std::size_t others = group.members.size() - found;
-             s.has("need") && s.number("need") > static_cast<double>(others)) {
-    rules.tell(s.at("need").place,
-               fmt::format("'need' is {}, but only {} of the members {} no backup",
-                           s.number("need"), others, others == 1 ? "is" : "are"));
+  if (backup_count >= group.members.size()) {
+    validator.report(s.at("backup"), "every member is a backup; expected one that is not");
+  } else if (const std::size_t regular_count = group.members.size() - backup_count;
+             s.has("need") && s.number("need") > static_cast<double>(regular_count)) {
+    validator.report(
+        s.at("need").span,
+        fmt::format("'need' is {}, but only {} of the members {} no backup", s.number("need"),
+                    regular_count, regular_count == 1 ? "is" : "are"));
   }
-  if (s.given("takeover")) {
-    rules.tell(s.at("takeover"),
-               "a group has 'takeover' and 'backup'; expected one of them, because a backup member "
-               "serves at once");
+  if (s.is_explicit("takeover")) {
+    validator.report(
+        s.at("takeover"),
+        "a group has 'takeover' and 'backup'; expected one of them, because a backup member "
+        "serves at once");
   }
 }
 
-void balance_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
+void check_balancing(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   const std::string balance = s.has("balance") ? s.text("balance") : "";
-  if (balance == "weighted" && !s.says("weights")) {
-    rules.tell(s.at("balance"), "'balance: weighted' needs 'weights'",
-               hint_of_numbers("weights", rules.group().members.size(), 3, 1));
+  if (balance == "weighted" && !s.has_or_invalid("weights")) {
+    validator.report(s.at("balance"), "'balance: weighted' needs 'weights'",
+                     number_list_hint("weights", validator.group().members.size(), 3, 1));
   }
   if (balance != "weighted") {
-    rules.no_effect("weights", fmt::format("'balance' is {}", balance), "write balance: weighted");
+    validator.report_no_effect("weights", fmt::format("'balance' is {}", balance),
+                               "write balance: weighted");
   }
-  rules.one_for_each(s, "weights");
+  validator.check_one_per_member(s, "weights");
   if (balance != "source_hash" && balance != "sticky") {
-    rules.no_effect("skew", fmt::format("'balance' is {}", balance), "write balance: source_hash");
+    validator.report_no_effect("skew", fmt::format("'balance' is {}", balance),
+                               "write balance: source_hash");
   }
 }
 
-void check_active(const Rules& rules) {
-  const Settings& s = rules.settings();
+void check_active_active(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   if (!s.has("detection")) return;
-  const std::string& how = s.chosen("detection");
+  const std::string& method = s.chosen_key("detection");
   if (detects_by_peers(s)) {
-    rules.tell(s.at("detection"),
-               fmt::format("'{}' is how members of an active_standby group watch one another; "
-                           "expected health_check, dns, delay or perfect",
-                           how));
+    validator.report(
+        s.at("detection"),
+        fmt::format("'{}' is how members of an active_standby group watch one another; "
+                    "expected health_check, dns, delay or perfect",
+                    method));
   }
-  balance_fits(rules);
-  if (s.has("backup")) backup_fits(rules);
-  if (counts_errors(s)) errors_come(rules, how);
-  const bool never = s.has("redispatch") && s.text("redispatch") == "never" && !s.given("retries");
+  check_balancing(validator);
+  if (s.has("backup")) check_backups(validator);
+  if (counts_failed_requests(s)) check_error_detection(validator, method);
+  const bool retries_unused =
+      s.has("redispatch") && s.text("redispatch") == "never" && !s.is_explicit("retries");
   for (const char* key : {"retries", "connect_timeout", "gives_up_after", "redispatch"}) {
-    if (how == "perfect") {
-      rules.no_effect(key, "detection is perfect, so no request meets a failed member");
-    } else if (never && key != std::string_view("redispatch")) {
-      rules.no_effect(key, "no try goes to another member", "write redispatch: last");
+    if (method == "perfect") {
+      validator.report_no_effect(key, "detection is perfect, so no request meets a failed member");
+    } else if (retries_unused && key != std::string_view("redispatch")) {
+      validator.report_no_effect(key, "no try goes to another member", "write redispatch: last");
     }
-    if (counts_errors(s)) break;  // by the other times
+    // When failed requests are counted, the remaining keys set how long one takes to fail.
+    if (counts_failed_requests(s)) break;
   }
-  rules.detection_fits();
-  rules.scaling_fits();
-  rules.overload_fits();
+  validator.check_detection();
+  validator.check_scaling();
+  validator.check_overload();
 }
 
-GroupStructure structure_of_active(const GroupFacts& group) {
-  const auto need = static_cast<std::size_t>(group.settings->number("need"));
-  GroupStructure found{need, need};
-  add_failover_limits(*group.settings, found);
+GroupStructure active_active_structure(const GroupFacts& group) {
+  const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
+  GroupStructure structure{min_healthy, min_healthy};
+  add_failover_limits(*group.settings, structure);
   if (group.settings->has("backup")) {
-    found.takes_time.emplace_back("members in backup serve only while no other is in view");
+    structure.timing_effects.emplace_back("members in backup serve only while no other is in view");
   }
-  if (group.settings->has("overload")) found.not_seen.emplace_back("it may be overloaded");
+  if (group.settings->has("overload"))
+    structure.unmodelled_effects.emplace_back("it may be overloaded");
   if (group.settings->has("scaling")) {
-    found.not_seen.emplace_back(fmt::format("scaling may leave {} of its members",
-                                            group.settings->record("scaling").number("least")));
+    structure.unmodelled_effects.emplace_back(fmt::format(
+        "scaling may leave {} of its members", group.settings->map("scaling").number("least")));
   }
-  return found;
+  return structure;
 }
 
-// ---- Its keys ----------------------------------------------------------------------------------
+// ---- YAML keys ----
 
-std::vector<Parameter> active_keys() {
+std::vector<Parameter> active_active_keys() {
   Parameter skew =
       quantity("skew", Dimension::fraction,
                "Additional load of the first member, as a percentage of an even share, because "
                "heavy users are on it. It needs `balance: source_hash` or `sticky`.");
-  skew.high = 1000.0;
+  skew.max = 1000.0;
   Parameter retries = count("retries", 1000, "3", "HAProxy Configuration Manual, `retries`",
                             "Number of further tries after a failed connection. If it is given "
                             "without `redispatch`, they go to the same member: an absence that is "
                             "over by then fails no request.");
-  retries.low = 0;
+  retries.min = 0;
   std::vector<Parameter> keys = group_keys();
   for (const Parameter& key :
        {need_key("1"), scaling_key(), overload_key(), provisioning_key(), sessions_key(),
-        word("balance", {"round_robin", "weighted", "least_connections", "source_hash", "sticky"},
-             "How requests are distributed over the members that count as up.")
+        keyword("balance",
+                {"round_robin", "weighted", "least_connections", "source_hash", "sticky"},
+                "How requests are distributed over the members that count as up.")
             .by_default("round_robin", "HAProxy Configuration Manual, `balance`"),
         numbers("weights", "Weights of the members, in their order; with `balance: weighted`.")
             .above_zero(),
@@ -405,10 +427,11 @@ std::vector<Parameter> active_keys() {
               "Members that serve only while no other member counts as up; of several only the "
               "first (HAProxy Configuration Manual, `backup`)."),
         retries,
-        word("redispatch", {"never", "last", "each", "once_down"},
-             "Which of the further tries go to another member. A request that meets a failed "
-             "member may then still be served. once_down: those after the member has been marked "
-             "down, as HAProxy does where a hash, or a backup, leaves no other member before.")
+        keyword(
+            "redispatch", {"never", "last", "each", "once_down"},
+            "Which of the further tries go to another member. A request that meets a failed "
+            "member may then still be served. once_down: those after the member has been marked "
+            "down, as HAProxy does where a hash, or a backup, leaves no other member before.")
             .by_default("never", "HAProxy Configuration Manual, `option redispatch`: off"),
         quantity("connect_timeout", Dimension::duration,
                  "Time that one try waits for a connection.")
@@ -420,7 +443,7 @@ std::vector<Parameter> active_keys() {
             .above_zero()}) {
     keys.push_back(key);
   }
-  for (Parameter& key : takeover_keys(
+  for (Parameter& key : failover_keys(
            "Time from the detection of a failure until the other members have taken over the work "
            "of the failed one. No member serves meanwhile, as when a cluster forms anew.")) {
     keys.push_back(std::move(key));
@@ -432,22 +455,22 @@ std::vector<Parameter> active_keys() {
 
 Policy active_active_policy() {
   Policy policy;
-  policy.record = {"active_active",
+  policy.schema = {"active_active",
                    "All members serve at once, each with its share of the requests.",
-                   active_keys()};
-  policy.counts = {"need"};
-  policy.reacts = [](const Settings& settings) {
-    return has_views(settings) || pauses(settings) || settings.has("scaling") ||
+                   active_active_keys()};
+  policy.member_count_keys = {"need"};
+  policy.needs_reactions = [](const Settings& settings) {
+    return tracks_rotation(settings) || has_failover_pause(settings) || settings.has("scaling") ||
            settings.has("overload");
   };
-  policy.prepare = prepare_active;
-  policy.react = react_active;
-  policy.check = check_active;
-  policy.structure = structure_of_active;
-  policy.members_may_leave = true;
-  policy.alike = [](const CompiledGroup&, const Settings& settings) {
+  policy.prepare = prepare_active_active;
+  policy.add_reactions = add_active_active_reactions;
+  policy.validate = check_active_active;
+  policy.compute_structure = active_active_structure;
+  policy.allows_maintenance = true;
+  policy.has_symmetric_members = [](const CompiledGroup&, const Settings& settings) {
     return !settings.has("backup") && !settings.has("weights") && !settings.has("scaling") &&
-           !stays_there(settings) && !(settings.number_or("skew", 0.0) > 0);
+           !retries_same_member(settings) && !(settings.number_or("skew", 0.0) > 0);
   };
   return policy;
 }

@@ -1,48 +1,50 @@
-// Active-standby: some members serve, the others wait. A failure is noticed, a standby member takes
-// over, by itself or by hand, and the first may get its role back.
+// Active-standby policy: some members serve and the others wait. When a failure is detected, a
+// standby takes over, automatically or manually. Failback is optional.
 #include "models/mechanisms/detection.hpp"
 #include "models/mechanisms/sessions.hpp"
+#include "models/policies/failover_policy.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
-#include "models/policies/role_policy.hpp"
 
 namespace nines {
 namespace {
 
-int places_of(const Settings& settings) { return static_cast<int>(settings.number("active")); }
-
-void prepare_standbys(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  group.need = static_cast<int>(settings.number_or("need", settings.number("active")));
-  prepare_roles(group, settings, places_of(settings), model);
+int active_count_of(const Settings& settings) {
+  return static_cast<int>(settings.number("active"));
 }
 
-void react_standbys(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                    ModelBuilder& model) {
-  react_roles(
-      group, view, settings,
-      {places_of(settings), settings.number("dormancy"), settings.number("fails_on_demand")},
+void prepare_active_standby(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+  group.min_healthy = static_cast<int>(settings.number_or("need", settings.number("active")));
+  prepare_failover(group, settings, active_count_of(settings), model);
+}
+
+void add_active_standby_reactions(CompiledGroup& group, const PolicyInputs& inputs,
+                                  const Settings& settings, ModelBuilder& model) {
+  add_failover_reaction(
+      group, inputs, settings,
+      {active_count_of(settings), settings.number("dormancy"), settings.number("fails_on_demand")},
       model);
 }
 
-GroupStructure structure_of_standbys(const GroupFacts& group) {
+GroupStructure active_standby_structure(const GroupFacts& group) {
   const Settings& s = *group.settings;
-  const auto need = static_cast<std::size_t>(s.number_or("need", s.number("active")));
-  GroupStructure found = structure_of_roles(group);
-  found.need = found.need_for_reads = need;
+  const auto min_healthy = static_cast<std::size_t>(s.number_or("need", s.number("active")));
+  GroupStructure structure = failover_structure(group);
+  structure.min_healthy = structure.min_healthy_for_reads = min_healthy;
   if (s.number("dormancy") < 1.0) {
-    found.takes_time.emplace_back("members that stand by age more slowly");
+    structure.timing_effects.emplace_back("members that stand by age more slowly");
   }
-  return found;
+  return structure;
 }
 
 }  // namespace
 
 Policy active_standby_policy() {
   Policy policy;
-  policy.record = {"active_standby",
+  policy.schema = {"active_standby",
                    "Some members serve, at the start the first of the list. The others stand by.",
                    group_keys()};
-  std::vector<Parameter>& keys = policy.record.parameters;
+  std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(sessions_key());
   keys.push_back(need_key(""));
   keys.back().help += " Default: as many as `active`.";
@@ -58,13 +60,13 @@ Policy active_standby_policy() {
                           "first failure mode.")
                      .by_default("0 %", "a standby that was tested"));
   for (Parameter& p : role_keys()) keys.push_back(std::move(p));
-  policy.counts = {"need", "active"};
-  policy.has_roles = policy.members_may_leave = policy.hands_over = true;
-  policy.prepare = prepare_standbys;
-  policy.react = react_standbys;
-  policy.by_peers = detects_by_peers;
-  policy.check = check_roles;
-  policy.structure = structure_of_standbys;
+  policy.member_count_keys = {"need", "active"};
+  policy.has_roles = policy.allows_maintenance = policy.needs_handover = true;
+  policy.prepare = prepare_active_standby;
+  policy.add_reactions = add_active_standby_reactions;
+  policy.has_peer_traffic = detects_by_peers;
+  policy.validate = check_role_keys;
+  policy.compute_structure = active_standby_structure;
   return policy;
 }
 

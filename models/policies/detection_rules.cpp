@@ -1,89 +1,93 @@
-// What does not fit together in how failures are noticed, and in what follows.
+// Validation of the settings for failure detection and failover.
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
 #include "models/mechanisms/detection.hpp"
+#include "models/policies/group_validator.hpp"
 #include "models/policies/hints.hpp"
-#include "models/policies/rules.hpp"
 
 namespace nines {
 
-void Rules::detection_fits() const {
+void GroupValidator::check_detection() const {
   const Settings& s = settings();
   if (!s.has("detection")) return;
-  const std::string& how = s.chosen("detection");
-  const Settings& by = s.record("detection").record(how);
-  takeover_fits();
-  if (how == "health_check") health_check_fits(by);
-  if (how == "vrrp") vrrp_fits(by);
+  const std::string& method = s.chosen_key("detection");
+  const Settings& method_settings = s.map("detection").map(method);
+  check_failover();
+  if (method == "health_check") check_health_check(method_settings);
+  if (method == "vrrp") check_vrrp(method_settings);
   if (!detects_by_peers(s)) return;
   for (const MemberFacts& member : group_.members) {
     if (!member.is_group()) continue;
-    tell(s.at("members").place,
-         fmt::format("group '{}' is a member; with {} the members, which watch one another, are "
-                     "components",
-                     member.name, how));
+    report(s.at("members").span,
+           fmt::format("group '{}' is a member; with {} the members, which watch one another, are "
+                       "components",
+                       member.name, method));
     break;
   }
 }
 
-void Rules::takeover_fits() const {
+void GroupValidator::check_failover() const {
   const Settings& s = settings();
-  const bool takes = s.given("takeover") && s.law("takeover")->mean() > 0;
-  if (takes && !s.given("detection")) {
-    tell(s.at("takeover"),
-         fmt::format("group '{}' has a 'takeover', but no 'detection' that starts it", group_.name),
-         "write detection: {health_check: {interval: 2s}}, or detection: perfect");
+  const bool takes_time = s.is_explicit("takeover") && s.distribution("takeover")->mean() > 0;
+  if (takes_time && !s.is_explicit("detection")) {
+    report(
+        s.at("takeover"),
+        fmt::format("group '{}' has a 'takeover', but no 'detection' that starts it", group_.name),
+        "write detection: {health_check: {interval: 2s}}, or detection: perfect");
   }
-  const bool automatic = !s.has("automatic") || s.number("automatic") == 1.0;
-  if (!automatic && !s.says("otherwise")) {
-    tell(s.at("automatic"),
-         "'automatic' is below 100 %; expected 'otherwise', the time until a person has taken over",
-         "write otherwise: lognormal(median=20min p95=1h)");
+  const bool always_automatic = !s.has("automatic") || s.number("automatic") == 1.0;
+  if (!always_automatic && !s.has_or_invalid("otherwise")) {
+    report(
+        s.at("automatic"),
+        "'automatic' is below 100 %; expected 'otherwise', the time until a person has taken over",
+        "write otherwise: lognormal(median=20min p95=1h)");
   }
-  if (automatic) no_effect("otherwise", "every takeover is automatic", "write automatic: 97 %");
+  if (always_automatic)
+    report_no_effect("otherwise", "every takeover is automatic", "write automatic: 97 %");
 }
 
-void Rules::health_check_fits(const Settings& by) const {
-  const double layer = by.number_or("layer", 7);
-  if (layer == 5) tell(by.at("layer").place, "'layer' is 5; expected 4, 6 or 7");
-  const double observed = by.number_or("observed_layer", 7);
-  if (observed == 5 || observed == 6) {
-    tell(by.at("observed_layer").place,
-         fmt::format("'observed_layer' is {}; expected 4 or 7", observed));
+void GroupValidator::check_health_check(const Settings& health_check) const {
+  const double layer = health_check.number_or("layer", 7);
+  if (layer == 5) report(health_check.at("layer").span, "'layer' is 5; expected 4, 6 or 7");
+  const double observed_layer = health_check.number_or("observed_layer", 7);
+  if (observed_layer == 5 || observed_layer == 6) {
+    report(health_check.at("observed_layer").span,
+           fmt::format("'observed_layer' is {}; expected 4 or 7", observed_layer));
   }
-  if (!by.has("observed_errors")) {
-    no_effect(by, "observed_layer", "no requests are observed", "write observed_errors: 10");
+  if (!health_check.has("observed_errors")) {
+    report_no_effect(health_check, "observed_layer", "no requests are observed",
+                     "write observed_errors: 10");
   }
-  const double interval_s = by.number_or("interval", 2.0);
+  const double interval_s = health_check.number_or("interval", 2.0);
   for (const char* key : {"timeout", "connect_timeout"}) {
-    const bool by_start = by.has("paced") && by.text("paced") == "start";
-    if (!by_start || by.number_or(key, 0.0) <= interval_s) continue;
-    tell(by.at(key).place,
-         "with 'paced: start' a check ends before the next; expected a timeout of at most the "
-         "interval");
+    const bool paced_by_start = health_check.has("paced") && health_check.text("paced") == "start";
+    if (!paced_by_start || health_check.number_or(key, 0.0) <= interval_s) continue;
+    report(health_check.at(key).span,
+           "with 'paced: start' a check ends before the next; expected a timeout of at most the "
+           "interval");
   }
   if (layer != 7) return;
   for (const MemberFacts& member : group_.members) {
-    if (member.kind == nullptr || member.is(Part::end_point)) continue;
+    if (member.kind == nullptr || member.has_network_role(NetworkRole::end_point)) continue;
     const Setting& detection = settings().at("detection");
-    const bool word = !detection.text.empty();  // and no map
-    tell(by.given("layer") ? by.at("layer").place
-         : word            ? detection.place
-                           : by.place,
-         fmt::format("'{}' is a {}; it cannot answer a check of layer 7", member.name,
-                     member.kind->record.name),
-         word ? "write {health_check: {layer: 4}}" : "write layer: 4");
+    const bool is_shorthand = !detection.text.empty();  // `detection` is a single word, not a map
+    report(health_check.is_explicit("layer") ? health_check.at("layer").span
+           : is_shorthand                    ? detection.span
+                                             : health_check.span,
+           fmt::format("'{}' is a {}; it cannot answer a check of layer 7", member.name,
+                       member.kind->schema.name),
+           is_shorthand ? "write {health_check: {layer: 4}}" : "write layer: 4");
     break;
   }
 }
 
 namespace {
 
-/// Each lower than the one before.
-std::string hint_of_priorities(std::size_t members) {
+/// Returns a hint with a descending list of VRRP priorities.
+std::string priorities_hint(std::size_t members) {
   const std::size_t step = members < 4 ? 50 : members < 15 ? 10 : 1;
   std::string numbers;
   for (std::size_t m = 0; m < members; ++m) {
@@ -94,77 +98,78 @@ std::string hint_of_priorities(std::size_t members) {
 
 }  // namespace
 
-void Rules::vrrp_fits(const Settings& by) const {
+void GroupValidator::check_vrrp(const Settings& vrrp) const {
   const Settings& s = settings();
   if (s.has("active") && s.number("active") != 1.0) {
-    tell(s.at("active").place,
-         fmt::format("'active' is {}; an address of VRRP has one master", s.number("active")),
-         "write active: 1; a further address is a group of its own");
+    report(s.at("active").span,
+           fmt::format("'active' is {}; an address of VRRP has one master", s.number("active")),
+           "write active: 1; a further address is a group of its own");
   }
-  const double version = by.number_or("version", 2);
+  const double version = vrrp.number_or("version", 2);
   if (version != 2 && version != 3) {
-    tell(by.at("version").place, fmt::format("'version' is {}; expected 2 or 3", version));
+    report(vrrp.at("version").span, fmt::format("'version' is {}; expected 2 or 3", version));
   }
-  one_for_each(by, "priorities");
-  if (!by.has("priorities") && group_.members.size() > 99) {
-    tell(s.at("detection"), "more than 99 members; expected 'priorities'");
+  check_one_per_member(vrrp, "priorities");
+  if (!vrrp.has("priorities") && group_.members.size() > 99) {
+    report(s.at("detection"), "more than 99 members; expected 'priorities'");
   }
-  if (by.has("priorities")) {
-    const std::vector<double>& priorities = by.numbers("priorities");
+  if (vrrp.has("priorities")) {
+    const std::vector<double>& priorities = vrrp.numbers("priorities");
     for (std::size_t i = 1; i < priorities.size(); ++i) {
       if (priorities[i] < priorities[i - 1]) continue;
-      tell(by.at("priorities").place,
-           priorities[i] == priorities[i - 1]
-               ? fmt::format("two members have priority {}: which takes over is left to chance",
-                             priorities[i])
-               : "'priorities' must fall: the first member is the master",
-           hint_of_priorities(priorities.size()));
+      report(vrrp.at("priorities").span,
+             priorities[i] == priorities[i - 1]
+                 ? fmt::format("two members have priority {}: which takes over is left to chance",
+                               priorities[i])
+                 : "'priorities' must fall: the first member is the master",
+             priorities_hint(priorities.size()));
       break;
     }
   }
-  if (!by.has("tracks")) {
+  if (!vrrp.has("tracks")) {
     for (const char* key : {"script_interval", "script_fall"}) {
-      no_effect(by, key, "no script is tracked", hint_of_mode(group_));
+      report_no_effect(vrrp, key, "no script is tracked", tracked_mode_hint(group_));
     }
     return;
   }
-  for (const NamedAt& mode : by.names("tracks")) tracked_fits(mode);
+  for (const LocatedName& mode : vrrp.names("tracks")) check_tracked_mode(mode);
 }
 
-void Rules::tracked_fits(const NamedAt& mode) const {
-  bool known = false;
+void GroupValidator::check_tracked_mode(const LocatedName& mode) const {
+  bool mode_exists = false;
   for (const MemberFacts& member : group_.members) {
-    for (const Entry& failure : member.failures()) {
+    for (const TableEntry& failure : member.failures()) {
       if (failure.name.name != mode.name) continue;
-      known = true;
+      mode_exists = true;
       const Settings& m = failure.settings;
       if (m.has("effect") && m.text("effect") != "silent" && m.text("effect") != "mute") return;
     }
   }
-  tell(mode.place,
-       known ? fmt::format("'{}' leaves no host on which a script could see it; expected a mode "
-                           "with effect crash or hang",
-                           mode.name)
-             : fmt::format("no member of group '{}' has a failure mode '{}'", group_.name,
-                           mode.name));
+  report(
+      mode.span,
+      mode_exists
+          ? fmt::format("'{}' leaves no host on which a script could see it; expected a mode "
+                        "with effect crash or hang",
+                        mode.name)
+          : fmt::format("no member of group '{}' has a failure mode '{}'", group_.name, mode.name));
 }
 
 void add_failover_limits(const Settings& settings, GroupStructure& structure) {
-  if (settings.chosen("detection") != "perfect")
-    structure.takes_time.emplace_back("detection takes time");
-  if (settings.law("takeover")->mean() > 0)
-    structure.takes_time.emplace_back("takeover takes time");
+  if (settings.chosen_key("detection") != "perfect")
+    structure.timing_effects.emplace_back("detection takes time");
+  if (settings.distribution("takeover")->mean() > 0)
+    structure.timing_effects.emplace_back("takeover takes time");
   if (settings.number("automatic") < 1.0) {
-    const bool somebody_comes =
-        settings.has("otherwise") && std::isfinite(settings.law("otherwise")->mean());
-    (somebody_comes ? structure.not_seen : structure.other_causes)
+    const bool operator_responds =
+        settings.has("otherwise") && std::isfinite(settings.distribution("otherwise")->mean());
+    (operator_responds ? structure.unmodelled_effects : structure.unmodelled_causes)
         .emplace_back("takeover may need a person");
   }
   if (settings.number_or("fails_on_demand", 0.0) > 0)
-    structure.other_causes.emplace_back("a takeover may fail");
-  if (settings.chosen("detection") == "health_check" &&
-      settings.record("detection").record("health_check").number("errs") > 0) {
-    structure.other_causes.emplace_back("checks may fail though the members are up");
+    structure.unmodelled_causes.emplace_back("a takeover may fail");
+  if (settings.chosen_key("detection") == "health_check" &&
+      settings.map("detection").map("health_check").number("errs") > 0) {
+    structure.unmodelled_causes.emplace_back("checks may fail though the members are up");
   }
 }
 

@@ -1,22 +1,22 @@
-// Hints that name what a group has, so that they can be typed as they stand.
+// Hints for validation errors. They use the group's own names, so they can be pasted as they are.
 #pragma once
 
 #include <string>
 
-#include "models/policies/rules.hpp"
+#include "models/policies/group_validator.hpp"
 
 namespace nines {
 
-/// "write workload: {reads: 100/s} in service 'shop'"; empty: no service passes the group.
-std::string hint_of_load(const GroupFacts& group);
+/// Returns "write workload: {reads: 100/s} in service 'shop'", or "" if no service uses the group.
+std::string workload_hint(const GroupFacts& group);
 
-/// "write destroys_data: true in a failure mode"; empty: no member has any.
-std::string hint_of_lost_data(const GroupFacts& group);
+/// Returns "write destroys_data: true in a failure mode", or "" if no member has a failure mode.
+std::string destroys_data_hint(const GroupFacts& group);
 
-/// "write weights: [3, 1, 1]": a number for each member, the first by itself.
-std::string hint_of_numbers(const char* key, std::size_t members, int first, int others);
+/// Returns a hint such as "write weights: [3, 1, 1]": `first`, then `others` for each other member.
+std::string number_list_hint(const char* key, std::size_t members, int first, int others);
 
-/// "write tracks: web", of a failure mode that leaves the host up; empty: there is none.
-std::string hint_of_mode(const GroupFacts& group);
+/// Returns "write tracks: web" for a failure mode that leaves the host up, or "" if there is none.
+std::string tracked_mode_hint(const GroupFacts& group);
 
 }  // namespace nines

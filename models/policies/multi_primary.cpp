@@ -1,57 +1,61 @@
-// Multi-primary: every member takes writes and sends them to the others. While members do not
-// exchange them, some contradict each other, and one of each two is lost.
+// Multi-primary policy: every member takes writes and replicates them to the others. Writes taken
+// while members cannot replicate may conflict, and conflicting writes are lost.
 #include <memory>
 
 #include "models/mechanisms/conflicts.hpp"
-#include "models/mechanisms/writes.hpp"
+#include "models/mechanisms/write_rate.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
 
 namespace nines {
 namespace {
 
-void prepare_primaries(CompiledGroup& group, ModelBuilder& model) {
-  group.asks_who_serves = true;
-  group.copies.emplace(CompiledGroup::Copies{model.measure(group.name + "/lost writes")});
+void prepare_multi_primary(CompiledGroup& group, ModelBuilder& model) {
+  group.needs_could_serve = true;
+  group.replication.emplace(
+      CompiledGroup::ReplicationMeasures{model.add_measure(group.name + "/lost writes")});
 }
 
-void react_primaries(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                     ModelBuilder& model) {
-  ConflictsPlan plan;
-  Watches watches;
-  plan.sources = group.copies->writes = view.writes;
-  follow(watches, view.writes);
+void add_conflict_reaction(CompiledGroup& group, const PolicyInputs& inputs,
+                           const Settings& settings, ModelBuilder& model) {
+  WriteConflictPlan plan;
+  WatchList watches;
+  plan.write_sources = group.replication->writes = inputs.writes;
+  watch_write_rate(watches, inputs.writes);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
-    ConflictsPlan::Member row;
+    WriteConflictPlan::Member row;
     row.usable = member.usable;
-    row.could_serve = view.could_serve[m];
+    row.could_serve = inputs.could_serve[m];
     if (member.active != kNone<CellId>) {
-      row.view = member.active;
-      watches.cells.push_back(row.view);
+      row.in_rotation = member.active;
+      watches.cells.push_back(row.in_rotation);
     }
-    if (member.feed.stream != nullptr) row.stream = member.feed.stream->usable;
-    if (!view.reach.empty()) row.reach = view.reach[m];
-    row.took = model.cell({group.name + "/" + member.name() + "/took writes apart", 0, 1, 0});
-    for (const SignalId signal : {row.usable, row.could_serve, row.stream}) watches.follow(signal);
-    for (const SignalId signal : row.reach) watches.follow(signal);
+    if (member.feed.stream != nullptr) row.stream_usable = member.feed.stream->usable;
+    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
+    row.has_unshared_writes =
+        model.add_cell({group.name + "/" + member.name() + "/took writes apart", 0, 1, 0});
+    for (const SignalId signal : {row.usable, row.could_serve, row.stream_usable})
+      watches.add_signal(signal);
+    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
     plan.members.push_back(std::move(row));
   }
-  plan.share = settings.record("replication").number("conflicts");
-  plan.apart = model.fluid(
+  plan.conflict_share = settings.map("replication").number("conflicts");
+  plan.partitioned_writes = model.add_fluid(
       {group.name + "/written apart", 0.0, std::numeric_limits<double>::infinity(), 0.0});
-  plan.lost = group.copies->lost;
-  model.reaction(group.name + "#conflicts", conflicts(std::move(plan)), std::move(watches));
+  plan.lost_writes = group.replication->lost_writes;
+  model.add_reaction(group.name + "#conflicts", make_write_conflicts(std::move(plan)),
+                     std::move(watches));
 }
 
-/// Of a stream between primaries only its failures count.
-void check_streams_between(const Rules& rules) {
-  for (const MemberFacts& member : rules.group().members) {
-    if (member.stream == nullptr) continue;
-    for (const auto& [key, setting] : member.stream->values) {
+/// Reports stream keys that have no effect: between primaries only a stream's failures matter.
+void check_primary_streams(const GroupValidator& validator) {
+  for (const MemberFacts& member : validator.group().members) {
+    if (member.stream_settings == nullptr) continue;
+    for (const auto& [key, setting] : member.stream_settings->values) {
       if (key == "to" || key == "failures" || key == "age" || key == "restart") continue;
-      rules.no_effect(*member.stream, key.c_str(),
-                      "between primaries only the failures of a stream count");
+      validator.report_no_effect(*member.stream_settings, key.c_str(),
+                                 "between primaries only the failures of a stream count");
     }
   }
 }
@@ -60,38 +64,40 @@ void check_streams_between(const Rules& rules) {
 
 Policy multi_primary_policy() {
   Policy policy = active_active_policy();
-  policy.record.name = "multi_primary";
-  policy.record.help = "All members take writes and send them to one another.";
-  policy.record.parameters.push_back(
-      record_of("replication",
-                {quantity("conflicts", Dimension::fraction,
-                          "Share of conflicting writes among the writes acknowledged while members "
-                          "cannot exchange them. Conflicting writes are lost when the members can "
-                          "exchange writes again.")
-                     .needed()},
-                "What happens to writes that contradict each other.")
-          .needed());
-  std::erase_if(policy.record.parameters, [](const Parameter& p) { return p.key == "backup"; });
-  const Policy serving = policy;
-  policy.reacts = {};
-  policy.alike = {};  // pairs matter
-  policy.fed_by_streams = true;
-  policy.loses_writes = [](const GroupFacts&) { return true; };
-  policy.check = [serving](const Rules& rules) {
-    serving.check(rules);
-    rules.of_copies();
-    check_streams_between(rules);
+  policy.schema.name = "multi_primary";
+  policy.schema.help = "All members take writes and send them to one another.";
+  policy.schema.parameters.push_back(
+      map_of("replication",
+             {quantity("conflicts", Dimension::fraction,
+                       "Share of conflicting writes among the writes acknowledged while members "
+                       "cannot exchange them. Conflicting writes are lost when the members can "
+                       "exchange writes again.")
+                  .required()},
+             "What happens to writes that contradict each other.")
+          .required());
+  std::erase_if(policy.schema.parameters, [](const Parameter& p) { return p.key == "backup"; });
+  const Policy base_policy = policy;
+  policy.needs_reactions = {};
+  policy.has_symmetric_members = {};  // conflicts depend on specific pairs of members
+  policy.uses_replication_streams = true;
+  policy.can_lose_writes = [](const GroupFacts&) { return true; };
+  policy.validate = [base_policy](const GroupValidator& validator) {
+    base_policy.validate(validator);
+    validator.require_replicas();
+    check_primary_streams(validator);
   };
-  policy.by_peers = [](const Settings&) { return true; };
-  policy.reads_apart = [](const Settings&, std::size_t) { return true; };
-  policy.prepare = [serving](CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-    serving.prepare(group, settings, model);
-    prepare_primaries(group, model);
+  policy.has_peer_traffic = [](const Settings&) { return true; };
+  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
+  policy.prepare = [base_policy](CompiledGroup& group, const Settings& settings,
+                                 ModelBuilder& model) {
+    base_policy.prepare(group, settings, model);
+    prepare_multi_primary(group, model);
   };
-  policy.react = [serving](CompiledGroup& group, const GroupView& view, const Settings& settings,
-                           ModelBuilder& model) {
-    if (serving.follows(settings)) serving.react(group, view, settings, model);
-    react_primaries(group, view, settings, model);
+  policy.add_reactions = [base_policy](CompiledGroup& group, const PolicyInputs& inputs,
+                                       const Settings& settings, ModelBuilder& model) {
+    if (base_policy.has_reactions(settings))
+      base_policy.add_reactions(group, inputs, settings, model);
+    add_conflict_reaction(group, inputs, settings, model);
   };
   return policy;
 }

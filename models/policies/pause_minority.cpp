@@ -1,5 +1,5 @@
-// Pause minority: members that all serve, and stop by themselves when they see half of the group or
-// less, so that the two sides of a parted network never both go on. RabbitMQ 3.13, Clustering and
+// Pause-minority policy: all members serve, but a member pauses when it sees half of the group or
+// less, so at most one side of a network partition keeps running. See RabbitMQ 3.13, Clustering and
 // Network Partitions, `cluster_partition_handling = pause_minority`.
 #include <memory>
 
@@ -12,191 +12,200 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostPausing = 32;  // each watches each
+constexpr std::size_t kMaxPauseMinorityMembers = 32;  // each pair needs a cell and a timer
 
-constexpr Measure kPauses{"pauses_per_year",
-                          "Number of times a year that a member stops by itself, because it sees "
-                          "too few of the others."};
+constexpr Measure kPausesPerYear{
+    "pauses_per_year",
+    "Number of times a year that a member stops by itself, because it sees "
+    "too few of the others."};
 
-/// Each member watches all others. A member that sees half of the group or less stops until it sees
-/// more. A member that misses a second one, though a third still has contact with the second, stops
-/// until it sees all: else the first two might go on without one another.
-class PausesMinority final : public Reaction {
+/// Pauses a member that sees half of the group or less, until it sees a majority. In a partial
+/// partition (it loses a peer that a third member still reaches), it pauses until it sees all
+/// members, because otherwise both it and the peer might keep running.
+class PauseMinority final : public Reaction {
  public:
-  enum Until : int { kRuns, kMajority, kAll };  ///< what a member waits for
+  enum PauseState : int { kRunning, kAwaitingMajority, kAwaitingAll };
   struct Member {
     SignalId usable{};
-    Sight sight;
-    CellId runs{};
-    CellId until{};
-    std::vector<SignalId> reach = {};   ///< by member; empty: all reach one another; none: always
-    std::vector<CellId> sees = {};      ///< by member
-    std::vector<TimerId> silence = {};  ///< by member
+    SignClassifier sign_classifier;
+    CellId is_running{};
+    CellId pause_state{};
+    std::vector<SignalId> can_reach = {};      ///< by member; kNone or empty: always reachable
+    std::vector<CellId> sees_peer = {};        ///< by member: 1 while that peer counts as up
+    std::vector<TimerId> silence_timers = {};  ///< by member: runs while that peer is silent
   };
   struct Plan {
     std::vector<Member> members;
-    LawId silence{};  ///< until a member that is not heard counts as gone
+    DistributionId detection_delay{};  ///< until a silent peer counts as down
     MeasureId pauses{};
   };
-  explicit PausesMinority(Plan plan) : plan_(std::move(plan)) {}
+  explicit PauseMinority(Plan plan) : plan_(std::move(plan)) {}
 
-  void wake(Context& c, Wake why) const override {
+  void wake(Context& context, Wake why) const override {
     for (const Member& member : plan_.members) {
       for (std::size_t other = 0; other < plan_.members.size(); ++other) {
-        if (&member != &plan_.members[other]) watch(c, why, member, other);
+        if (&member != &plan_.members[other]) update_peer(context, why, member, other);
       }
     }
     for (const Member& member : plan_.members) {
-      const int until = c.cell(member.until);
-      const std::size_t seen = count_seen(c, member);
-      const bool majority = 2 * seen > plan_.members.size();
-      const bool enough = until == kAll ? seen == plan_.members.size() : majority;
-      if (!c.value(member.usable) || enough) {
-        set(c, member, kRuns);
-      } else if (until == kRuns) {
-        set(c, member, kMajority);
+      const int pause_state = context.cell(member.pause_state);
+      const std::size_t visible = count_visible(context, member);
+      const bool sees_majority = 2 * visible > plan_.members.size();
+      const bool can_run =
+          pause_state == kAwaitingAll ? visible == plan_.members.size() : sees_majority;
+      if (!context.value(member.usable) || can_run) {
+        set_pause_state(context, member, kRunning);
+      } else if (pause_state == kRunning) {
+        set_pause_state(context, member, kAwaitingMajority);
       }
     }
   }
 
-  void declare(RandomSources& sources) const override {
-    sources.add_duration("detection", plan_.silence);
+  void declare_randomness(RandomSources& sources) const override {
+    sources.add_duration("detection", plan_.detection_delay);
   }
 
  private:
-  bool has_contact(const Reading& r, const Member& member, std::size_t other) const {
-    if (!r.value(member.usable) || !r.value(plan_.members[other].usable)) return false;
-    const SignalId reach = member.reach.empty() ? kNone<SignalId> : member.reach[other];
-    return reach == kNone<SignalId> || r.value(reach);
+  bool has_contact(const StateView& state, const Member& member, std::size_t other) const {
+    if (!state.value(member.usable) || !state.value(plan_.members[other].usable)) return false;
+    const SignalId can_reach = member.can_reach.empty() ? kNone<SignalId> : member.can_reach[other];
+    return can_reach == kNone<SignalId> || state.value(can_reach);
   }
-  std::size_t count_seen(const Reading& r, const Member& member) const {
-    std::size_t seen = 0;
+  std::size_t count_visible(const StateView& state, const Member& member) const {
+    std::size_t visible = 0;
     for (std::size_t other = 0; other < plan_.members.size(); ++other) {
-      seen += &member == &plan_.members[other] || r.cell(member.sees[other]) != 0 ? 1 : 0;
+      visible +=
+          &member == &plan_.members[other] || state.cell(member.sees_peer[other]) != 0 ? 1 : 0;
     }
-    return seen;
+    return visible;
   }
 
-  void watch(Context& c, Wake why, const Member& member, std::size_t other) const {
-    const Member& watched = plan_.members[other];
-    const TimerId silence = member.silence[other];
-    const bool contact = has_contact(c, member, other);
-    if (contact || !c.value(member.usable)) {
-      c.cancel(silence);
-      c.set(member.sees[other], 1);
-    } else if (c.cell(member.sees[other]) != 0) {
-      // The connections of a process that ends are closed; all others only fall silent.
-      const bool cut_off = c.value(watched.usable);
-      const bool closed = !cut_off && watched.sight.looks(c, false) == Looks::refused;
-      if (closed || why.is(silence)) {
-        c.cancel(silence);
-        c.set(member.sees[other], 0);
-        if (others_have(c, member, other)) set(c, member, kAll);
-      } else if (!c.pending(silence)) {
-        c.start(silence, plan_.silence);
+  void update_peer(Context& context, Wake why, const Member& member, std::size_t other) const {
+    const Member& peer = plan_.members[other];
+    const TimerId silence_timer = member.silence_timers[other];
+    const bool in_contact = has_contact(context, member, other);
+    if (in_contact || !context.value(member.usable)) {
+      context.cancel(silence_timer);
+      context.set(member.sees_peer[other], 1);
+    } else if (context.cell(member.sees_peer[other]) != 0) {
+      // A process that exits closes its connections. Any other failure needs a timeout.
+      const bool is_partitioned = context.value(peer.usable);
+      const bool connection_closed =
+          !is_partitioned && peer.sign_classifier.classify(context, false) == ObservedSign::refused;
+      if (connection_closed || why.is(silence_timer)) {
+        context.cancel(silence_timer);
+        context.set(member.sees_peer[other], 0);
+        if (is_partial_partition(context, member, other))
+          set_pause_state(context, member, kAwaitingAll);
+      } else if (!context.is_pending(silence_timer)) {
+        context.start(silence_timer, plan_.detection_delay);
       }
     }
   }
 
-  /// One that this member has contact with knows better: the other runs.
-  bool others_have(const Reading& r, const Member& member, std::size_t other) const {
-    if (r.cell(plan_.members[other].runs) == 0) return false;
+  /// True if `other` is running and a third member has contact with both it and `member`.
+  bool is_partial_partition(const StateView& state, const Member& member, std::size_t other) const {
+    if (state.cell(plan_.members[other].is_running) == 0) return false;
     for (std::size_t third = 0; third < plan_.members.size(); ++third) {
-      const Member& asked = plan_.members[third];
-      if (&asked == &member || third == other || r.cell(asked.runs) == 0) continue;
-      if (has_contact(r, member, third) && has_contact(r, asked, other)) return true;
+      const Member& third_member = plan_.members[third];
+      if (&third_member == &member || third == other || state.cell(third_member.is_running) == 0)
+        continue;
+      if (has_contact(state, member, third) && has_contact(state, third_member, other)) return true;
     }
     return false;
   }
 
-  void set(Context& c, const Member& member, Until until) const {
-    if (until != kRuns && c.cell(member.until) == kRuns) c.earn(plan_.pauses, {});
-    c.set(member.until, until);
-    c.set(member.runs, until == kRuns ? 1 : 0);
+  void set_pause_state(Context& context, const Member& member, PauseState pause_state) const {
+    if (pause_state != kRunning && context.cell(member.pause_state) == kRunning)
+      context.add_reward(plan_.pauses, {});
+    context.set(member.pause_state, pause_state);
+    context.set(member.is_running, pause_state == kRunning ? 1 : 0);
   }
 
   Plan plan_;
 };
 
-void prepare_pausing(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  group.need = static_cast<int>(settings.number("need"));
+void prepare_pause_minority(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+  group.min_healthy = static_cast<int>(settings.number("need"));
   for (CompiledGroup::Member& member : group.members) {
-    const CellId runs = model.cell({group.name + "/" + member.name() + "/runs", 0, 1, 1});
-    member.conditions.push_back(model.flag(runs));
+    const CellId is_running = model.add_cell({group.name + "/" + member.name() + "/runs", 0, 1, 1});
+    member.conditions.push_back(model.nonzero_signal(is_running));
     group.waits.emplace_back(member.conditions.back(), "paused");
   }
-  group.counted.emplace_back(&kPauses, model.measure(group.name + "/pauses"));
+  group.extra_measures.emplace_back(&kPausesPerYear, model.add_measure(group.name + "/pauses"));
 }
 
-void react_pausing(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                   ModelBuilder& model) {
-  PausesMinority::Plan plan;
-  Watches watches;
-  // Erlang/OTP 26, kernel: a node counts as gone between 3/4 and 5/4 of net_ticktime.
+void add_pause_minority_reaction(CompiledGroup& group, const PolicyInputs& inputs,
+                                 const Settings& settings, ModelBuilder& model) {
+  PauseMinority::Plan plan;
+  WatchList watches;
+  // Erlang/OTP 26, kernel: a silent node counts as down after 3/4 to 5/4 of net_ticktime.
   const double tick_s = settings.number("net_ticktime");
-  plan.silence = model.law(uniform(0.75 * tick_s, 1.25 * tick_s));
-  plan.pauses = group.counted.front().second;
+  plan.detection_delay = model.add_distribution(uniform(0.75 * tick_s, 1.25 * tick_s));
+  plan.pauses = group.extra_measures.front().second;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
-    const std::string of = group.name + "/" + member.name();
-    PausesMinority::Member row{member.usable, Sight(member, {}),
-                               model.cell_of(member.conditions.front()),
-                               model.cell({of + "/until", 0, PausesMinority::kAll, 0})};
-    if (!view.reach.empty()) row.reach = view.reach[m];
+    const std::string prefix = group.name + "/" + member.name();
+    PauseMinority::Member row{
+        member.usable, SignClassifier(member, {}), model.cell_of_flag(member.conditions.front()),
+        model.add_cell({prefix + "/until", 0, PauseMinority::kAwaitingAll, 0})};
+    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
     for (const CompiledGroup::Member& other : group.members) {
-      row.sees.push_back(model.cell({of + "/sees " + other.name(), 0, 1, 1}));
-      row.silence.push_back(model.timer(of + "/silence of " + other.name(),
-                                        member.name() + " no longer sees " + other.name()));
+      row.sees_peer.push_back(model.add_cell({prefix + "/sees " + other.name(), 0, 1, 1}));
+      row.silence_timers.push_back(
+          model.add_timer(prefix + "/silence of " + other.name(),
+                          member.name() + " no longer sees " + other.name()));
     }
-    watches.follow(row.usable);
-    for (const SignalId signal : row.reach) watches.follow(signal);
-    for (const SignalId signal : row.sight.beneath()) watches.follow(signal);
-    for (const ModeId mode : row.sight.modes()) watches.modes.push_back(mode);
+    watches.add_signal(row.usable);
+    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
+    for (const SignalId signal : row.sign_classifier.infrastructure_signals())
+      watches.add_signal(signal);
+    for (const ModeId mode : row.sign_classifier.modes()) watches.modes.push_back(mode);
     plan.members.push_back(std::move(row));
   }
-  model.reaction(group.name + "#pause minority", std::make_unique<PausesMinority>(std::move(plan)),
-                 std::move(watches));
+  model.add_reaction(group.name + "#pause minority",
+                     std::make_unique<PauseMinority>(std::move(plan)), std::move(watches));
 }
 
-void check_pausing(const Rules& rules) {
-  const std::size_t members = rules.group().members.size();
-  if (!rules.of_components() || members <= kMostPausing) return;
-  rules.tell(rules.settings().at("members").place,
-             fmt::format("group '{}' has {} members; with pause_minority it has at most {}",
-                         rules.group().name, members, kMostPausing));
+void check_pause_minority(const GroupValidator& validator) {
+  const std::size_t members = validator.group().members.size();
+  if (!validator.require_components() || members <= kMaxPauseMinorityMembers) return;
+  validator.report(validator.settings().at("members").span,
+                   fmt::format("group '{}' has {} members; with pause_minority it has at most {}",
+                               validator.group().name, members, kMaxPauseMinorityMembers));
 }
 
-GroupStructure structure_of_pausing(const GroupFacts& group) {
-  const auto need = static_cast<std::size_t>(group.settings->number("need"));
-  return {.need = need,
-          .need_for_reads = need,
-          .takes_time = {"members that see too few others stop"},
-          .majority = group.members.size() / 2 + 1};
+GroupStructure pause_minority_structure(const GroupFacts& group) {
+  const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
+  return {.min_healthy = min_healthy,
+          .min_healthy_for_reads = min_healthy,
+          .timing_effects = {"members that see too few others stop"},
+          .majority_votes = group.members.size() / 2 + 1};
 }
 
 }  // namespace
 
 Policy pause_minority_policy() {
   Policy policy;
-  policy.record = {"pause_minority",
+  policy.schema = {"pause_minority",
                    "All members serve at once. A member that sees half of the group or less stops "
                    "until it sees more, so that in a parted network one side serves (RabbitMQ).",
                    keys_without_detection()};
-  policy.record.parameters.push_back(need_key("1"));
-  policy.record.parameters.push_back(
+  policy.schema.parameters.push_back(need_key("1"));
+  policy.schema.parameters.push_back(
       quantity("net_ticktime", Dimension::duration,
                "Time after which a member that is not heard counts as gone; drawn between three "
                "and five quarters of it.")
           .by_default("60s", "RabbitMQ 3.13, Net Tick Time")
           .above_zero());
-  policy.measures = {&kPauses};
-  policy.members_may_leave = true;
-  policy.counts = {"need"};
-  policy.prepare = prepare_pausing;
-  policy.react = react_pausing;
-  policy.by_peers = [](const Settings&) { return true; };
-  policy.check = check_pausing;
-  policy.structure = structure_of_pausing;
+  policy.measures = {&kPausesPerYear};
+  policy.allows_maintenance = true;
+  policy.member_count_keys = {"need"};
+  policy.prepare = prepare_pause_minority;
+  policy.add_reactions = add_pause_minority_reaction;
+  policy.has_peer_traffic = [](const Settings&) { return true; };
+  policy.validate = check_pause_minority;
+  policy.compute_structure = pause_minority_structure;
   return policy;
 }
 

@@ -1,4 +1,7 @@
-// A redundancy policy: its keys, and what a group under it becomes.
+// Redundancy policies, one for each value of a group's `policy` key. A policy declares its YAML
+// keys, validates a group's settings (group_validator.hpp) and compiles the group into signals and
+// reactions, mostly those of models/mechanisms. Start with `Policy` below, then read
+// active_standby.cpp, the shortest one. `all_policies` in models/catalogue lists them all.
 #pragma once
 
 #include <functional>
@@ -7,57 +10,59 @@
 
 #include "models/compiled/compiled.hpp"
 #include "models/declarations/declaration.hpp"
-#include "models/policies/rules.hpp"
+#include "models/policies/group_validator.hpp"
 
 namespace nines {
 
-/// A redundancy policy: its keys, and what a group under it becomes.
+/// The keys, traits and compilation steps of one policy. An empty predicate means false.
 struct Policy {
-  Record record;
-  /// What it counts of its groups beside failovers and losses: see `CompiledGroup::counted`.
+  MapSchema schema;
+  /// Measures that the policy reports in addition to failovers and data losses.
   std::vector<const Measure*> measures = {};
-  /// The keys that say how many members must serve: checked against how many there are.
-  std::vector<std::string> counts;
-  /// Sets need, roles and conditions of a group whose members are known.
+  /// Keys, such as `need`, whose value must not exceed the number of members or votes.
+  std::vector<std::string> member_count_keys;
+  /// First compilation step: sets the group's required count, roles and conditions.
   std::function<void(CompiledGroup&, const Settings&, ModelBuilder&)> prepare;
-  /// Adds what follows in time.
-  std::function<void(CompiledGroup&, const GroupView&, const Settings&, ModelBuilder&)> react = {};
-  /// Whether anything follows in time with these settings; none: always, if there is `react`.
-  std::function<bool(const Settings&)> reacts = {};
-  /// In a network: adds conditions of members that hang on whom they reach, before services are
-  /// compiled. Of the view only that is known.
-  std::function<void(CompiledGroup&, const GroupView&, const Settings&, ModelBuilder&)> connect =
-      {};
-  /// Whether members deal with one another over the network; none: never.
-  std::function<bool(const Settings&)> by_peers = {};
-  /// Whether reads of a group of so many ask otherwise than writes; none: never.
-  std::function<bool(const Settings&, std::size_t members)> reads_apart = {};
+  /// Last compilation step: adds the reactions that model the group's behaviour over time.
+  std::function<void(CompiledGroup&, const PolicyInputs&, const Settings&, ModelBuilder&)>
+      add_reactions = {};
+  /// Whether these settings need `add_reactions`. Empty: always.
+  std::function<bool(const Settings&)> needs_reactions = {};
+  /// In a topology with links, adds the conditions that depend on which members reach each other.
+  /// Runs before services are compiled, when only reachability between members is known.
+  std::function<void(CompiledGroup&, const PolicyInputs&, const Settings&, ModelBuilder&)>
+      add_network_conditions = {};
+  /// Whether members exchange heartbeats or writes with each other over the network.
+  std::function<bool(const Settings&)> has_peer_traffic = {};
+  /// Whether reads need different members or a different quorum than writes.
+  std::function<bool(const Settings&, std::size_t members)> separates_reads = {};
 
-  /// Whether the primaries of all shards, of so many members together, vote on who takes over in
-  /// one of them; none: never.
+  /// Whether the primaries of all shards vote on a failover. `members` is the total of all shards.
   std::function<bool(const Settings&, std::size_t members)> primaries_vote = {};
-  /// Whether a key of a group with shards may have its copies on any of so many members; none:
-  /// never.
-  std::function<bool(const Settings&, std::size_t members)> mixes_keys = {};
+  /// Whether a key's replicas may be on any members, rather than on those of one fixed shard.
+  std::function<bool(const Settings&, std::size_t members)> has_mixed_placement = {};
 
-  // What else is asked about its groups.
-  bool beside = false;       ///< requests pass it by where it does not have what they ask for
-  bool buffers = false;      ///< writes end in it, and go on later; reads do not pass it
-  bool stores_data = false;  ///< `destroys_data` means something to its members
-  bool has_roles = false;    ///< a member serves or stands by: a component has one role
-  /// Planned work may take members away: what they do goes to the others.
-  bool members_may_leave = false;
-  bool hands_over = false;      ///< more than requests, and needs a moment for it
-  bool fed_by_streams = false;  ///< a stream of its own may bring a member its writes
-  /// Whether acknowledged writes may be lost with it; none: never.
-  std::function<bool(const GroupFacts&)> loses_writes = {};
-  /// Tells what does not fit together.
-  std::function<void(const Rules&)> check = {};
-  /// None: requests pass it whatever becomes of it.
-  std::function<GroupStructure(const GroupFacts&)> structure = {};
-  /// Whether members may change places, so that `solve` may count them together; none: never.
-  std::function<bool(const CompiledGroup&, const Settings&)> alike = {};
-  bool follows(const Settings& settings) const { return react && (!reacts || reacts(settings)); }
+  // Traits that validation, compilation and the GUI query.
+  bool is_look_aside = false;   ///< a cache: misses go on to the next group
+  bool buffers_writes = false;  ///< a queue: forwards writes later; reads bypass it
+  bool stores_data = false;     ///< `destroys_data` applies to its members
+  bool has_roles = false;  ///< members are active or standby; a component can have only one role
+  /// Maintenance may take members out of service, and the others then carry their load.
+  bool allows_maintenance = false;
+  bool needs_handover = false;  ///< a stopping member must hand over a role, which takes time
+  /// A member may get its writes through a `stream` component.
+  bool uses_replication_streams = false;
+  /// Whether the group can lose acknowledged writes.
+  std::function<bool(const GroupFacts&)> can_lose_writes = {};
+  /// Reports settings that are inconsistent or have no effect.
+  std::function<void(const GroupValidator&)> validate = {};
+  /// Describes the group for cut-set analysis. Empty: the group never blocks requests.
+  std::function<GroupStructure(const GroupFacts&)> compute_structure = {};
+  /// Whether members are interchangeable, so that the exact solver may lump their states.
+  std::function<bool(const CompiledGroup&, const Settings&)> has_symmetric_members = {};
+  bool has_reactions(const Settings& settings) const {
+    return add_reactions && (!needs_reactions || needs_reactions(settings));
+  }
 };
 
 }  // namespace nines

@@ -4,41 +4,42 @@
 #include <numeric>
 
 #include "models/mechanisms/detection.hpp"
-#include "models/mechanisms/mistakes.hpp"
+#include "models/mechanisms/human_error.hpp"
 #include "models/policies/policy.hpp"
 
 namespace nines {
 
 namespace {
 
-std::shared_ptr<const Record> budget_record() {
-  return std::make_shared<const Record>(
-      Record{"budget",
-             "A disruption budget, as a PodDisruptionBudget of Kubernetes.",
-             {how_many("min_available",
-                       "Number or percentage of members that must stay healthy; rounded up."),
-              how_many("max_unavailable",
-                       "Number or percentage of members that may be missing; rounded up.")},
-             {{"min_available", "max_unavailable"}}});
+std::shared_ptr<const MapSchema> budget_schema() {
+  return std::make_shared<const MapSchema>(
+      MapSchema{"budget",
+                "A disruption budget, as a PodDisruptionBudget of Kubernetes.",
+                {how_many("min_available",
+                          "Number or percentage of members that must stay healthy; rounded up."),
+                 how_many("max_unavailable",
+                          "Number or percentage of members that may be missing; rounded up.")},
+                {{"min_available", "max_unavailable"}}});
 }
 
 }  // namespace
 
 std::vector<Parameter> group_keys() {
-  Parameter members = names("members", "component or group", "").needed();
+  Parameter members = names("members", "component or group", "").required();
   members.help =
       "Members of the group, in order: names or patterns of components, sets such as "
       "`domain:rack-a`, or groups.";
-  return {word("policy", {}, "Redundancy policy of the group.").needed(),  // see all_policies
+  // `all_policies` fills in the allowed values.
+  return {keyword("policy", {}, "Redundancy policy of the group.").required(),
           members,
           detection_key(),
           names("needs", "component, group or domain",
                 "Components, groups or domains that must be available to each member."),
-          mistakes_key(),
-          record_of("budget", budget_record(),
-                    "Disruption budget: how many members must stay healthy when hosts are drained. "
-                    "Failures use it up, and are not held back by it.")
-              .touching()};
+          human_error_key(),
+          map_of("budget", budget_schema(),
+                 "Disruption budget: how many members must stay healthy when hosts are drained. "
+                 "Failures use it up, and are not held back by it.")
+              .non_failure_event()};
 }
 
 std::vector<Parameter> keys_without_detection() {
@@ -47,16 +48,16 @@ std::vector<Parameter> keys_without_detection() {
   return keys;
 }
 
-std::vector<Parameter> takeover_keys(std::string help) {
-  return {law_of_time("takeover", std::move(help))
+std::vector<Parameter> failover_keys(std::string help) {
+  return {random_time("takeover", std::move(help))
               .by_default("0s", "the ideal that delays are compared with"),
           quantity("automatic", Dimension::fraction,
                    "Probability that a takeover needs no person. Drawn anew for each takeover.")
               .by_default("100 %", "automation that always works"),
-          law_of_time("otherwise",
+          random_time("otherwise",
                       "Time from the detection until a person has finished the takeover, where "
                       "automation failed.")
-              .for_crews()};
+              .allow_crew()};
 }
 
 Parameter need_key(std::string default_text) {
@@ -72,18 +73,19 @@ std::vector<Parameter> resync_keys() {
           quantity("data", Dimension::size, "Amount of data in one copy.").above_zero()};
 }
 
-std::vector<int> votes_of(const Settings& group, std::size_t members) {
+std::vector<int> member_votes(const Settings& group, std::size_t members) {
   std::vector<int> votes(members, 1);
   if (!group.has("votes")) return votes;
-  const std::vector<double>& given = group.numbers("votes");
-  for (std::size_t m = 0; m < std::min(members, given.size()); ++m) {
-    votes[m] = static_cast<int>(std::clamp(given[m], 0.0, 1000.0));  // more is refused
+  const std::vector<double>& listed_votes = group.numbers("votes");
+  for (std::size_t m = 0; m < std::min(members, listed_votes.size()); ++m) {
+    // Validation rejects values outside this range.
+    votes[m] = static_cast<int>(std::clamp(listed_votes[m], 0.0, 1000.0));
   }
   return votes;
 }
 
-int all_votes(const Settings& group, std::size_t members) {
-  const std::vector<int> votes = votes_of(group, members);
+int total_votes(const Settings& group, std::size_t members) {
+  const std::vector<int> votes = member_votes(group, members);
   return std::accumulate(votes.begin(), votes.end(), group.has("witness") ? 1 : 0);
 }
 
@@ -98,14 +100,14 @@ std::vector<Parameter> shard_keys() {
 }
 
 Parameter backup_key() {
-  return record_of(
+  return map_of(
       "backup",
-      {law_of_time("every", "Time from one backup to the next.").needed(),
-       law_of_time("restore", "Time until the newest backup is in place.").needed().for_crews(),
+      {random_time("every", "Time from one backup to the next.").required(),
+       random_time("restore", "Time until the newest backup is in place.").required().allow_crew(),
        names("by", "component",
              "Component that makes the backups. While it is down there are none, and the newest "
              "one grows old.")
-           .one()},
+           .single()},
       "Backups. A group that has lost all copies returns to the newest one, and later writes are "
       "lost.");
 }

@@ -1,4 +1,4 @@
-// Keys that several policies share.
+// YAML keys that several policies share.
 #pragma once
 
 #include "models/declarations/declaration.hpp"
@@ -6,23 +6,22 @@
 
 namespace nines {
 
-/// What others are made of that add to it.
+/// Returns the active-active policy, which the multi-primary policy extends.
 Policy active_active_policy();
-/// `policy`, `members`, `detection` and `needs`.
+/// Returns the keys of every group: `policy`, `members`, `detection`, `needs` and others.
 std::vector<Parameter> group_keys();
-/// The same where nobody detects anything.
 std::vector<Parameter> keys_without_detection();
-/// `takeover`, `automatic`, `otherwise`.
-std::vector<Parameter> takeover_keys(std::string help);
+/// Returns `takeover` (with the given help text), `automatic` and `otherwise`.
+std::vector<Parameter> failover_keys(std::string help);
 Parameter need_key(std::string default_text);
-/// `resync` and `data`: how long a copy takes that is made anew.
+/// Returns `resync` and `data`, which together give the duration of a full resync.
 std::vector<Parameter> resync_keys();
 Parameter backup_key();
-/// Of a group whose members vote, how many votes each has: `votes`, or one.
-std::vector<int> votes_of(const Settings& group, std::size_t members);
-/// All votes together, that of a witness among them.
-int all_votes(const Settings& group, std::size_t members);
-/// `shards` and `copies`: the keys are spread over several groups, each on some of the members.
+/// Returns the votes of each member: the values of `votes`, or 1 each.
+std::vector<int> member_votes(const Settings& group, std::size_t members);
+/// Returns the sum of all votes, including that of a witness.
+int total_votes(const Settings& group, std::size_t members);
+/// Returns `shards` and `copies`, which split the key space over subsets of the members.
 std::vector<Parameter> shard_keys();
 
 }  // namespace nines

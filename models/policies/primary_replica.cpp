@@ -1,5 +1,5 @@
-// Primary and replicas: one member takes the writes, streams carry them to the others, and one of
-// those is promoted when the primary is lost. With what it lacks, acknowledged writes are gone.
+// Primary-replica policy: one member takes the writes and streams them to the replicas. When the
+// primary fails, a replica is promoted, and the acknowledged writes it is missing are lost.
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -11,507 +11,537 @@
 #include "models/mechanisms/min_replicas.hpp"
 #include "models/mechanisms/replication.hpp"
 #include "models/mechanisms/sessions.hpp"
-#include "models/mechanisms/writes.hpp"
+#include "models/mechanisms/write_rate.hpp"
+#include "models/policies/failover_policy.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
 #include "models/policies/primary_replica.hpp"
-#include "models/policies/role_policy.hpp"
 
 namespace nines {
 namespace {
 
-using Mode = ReplicationPlan::Mode;
+using SyncMode = ReplicationPlan::SyncMode;
 constexpr double kInfinite = std::numeric_limits<double>::infinity();
 
-ReplicationPlan& plan_of(const CompiledGroup& group) {
-  return *static_cast<ReplicationPlan*>(group.notes.get());
+ReplicationPlan& replication_plan(const CompiledGroup& group) {
+  return *static_cast<ReplicationPlan*>(group.policy_data.get());
 }
 
-/// The settings of the stream to a member: what the stream itself says, else the group.
+/// The settings of a member's replication stream, with the group's `replication` as fallback.
 class StreamSettings {
  public:
   StreamSettings(const CompiledGroup::Member& member, const Settings& group)
-      : own_(member.feed.settings), group_(group.record("replication")) {}
-  bool has(const char* key) const { return of(key).has(key); }
-  double number_or(const char* key, double otherwise) const {
-    return of(key).number_or(key, otherwise);
+      : stream_(member.feed.settings), defaults_(group.map("replication")) {}
+  bool has(const char* key) const { return section_with(key).has(key); }
+  double number_or(const char* key, double fallback) const {
+    return section_with(key).number_or(key, fallback);
   }
-  LawPtr law(const char* key) const { return of(key).law(key); }
-  const std::string& mode() const { return of("mode").text("mode"); }
+  DistributionPtr distribution(const char* key) const {
+    return section_with(key).distribution(key);
+  }
+  const std::string& mode() const { return section_with("mode").text("mode"); }
 
  private:
-  const Settings& of(const char* key) const {
-    return own_ != nullptr && own_->has(key) ? *own_ : group_;
+  const Settings& section_with(const char* key) const {
+    return stream_ != nullptr && stream_->has(key) ? *stream_ : defaults_;
   }
-  const Settings* own_;
-  const Settings& group_;
+  const Settings* stream_;
+  const Settings& defaults_;
 };
 
 bool is_synchronous(const std::string& mode) {
   return mode == "synchronous" || mode == "semi_synchronous";
 }
 
-/// Whether a member that has lost its data is usually back before anybody misses it, as a container
-/// that is started again; a disk takes hours.
-bool returns_unmissed(const CompiledGroup& group, const Settings& settings) {
+/// Returns true if a member that loses its data is, on average, back before the failure is
+/// detected. That holds for a restarted container, but not for a replaced disk.
+bool restarts_empty_undetected(const CompiledGroup& group, const Settings& settings) {
   const Detection detection = detection_of(settings, group.members.size());
-  const auto noticed_s = [&](Looks looks) {
-    const LawPtr& notice = detection.notice_by(0, looks);
-    return notice ? notice->mean() : kInfinite;
+  const auto detection_time_s = [&](ObservedSign sign) {
+    const DistributionPtr& delay = detection.detection_delay(0, sign);
+    return delay ? delay->mean() : kInfinite;
   };
-  const double missed_after_s = std::max(noticed_s(Looks::refused), noticed_s(Looks::silent));
+  const double detected_after_s =
+      std::max(detection_time_s(ObservedSign::refused), detection_time_s(ObservedSign::silent));
   return std::ranges::any_of(group.members, [&](const CompiledGroup::Member& member) {
     if (member.component == nullptr) return false;
     const std::vector<CompiledMode>& modes = member.component->modes;
     return std::ranges::any_of(modes, [&](const CompiledMode& mode) {
-      return mode.destroys_data && mode.repair_s < missed_after_s;
+      return mode.destroys_data && mode.mean_repair_s < detected_after_s;
     });
   });
 }
 
-/// Whether copies follow a primary that is back without its data.
-bool follows_empty(const CompiledGroup& group, const Settings& settings) {
-  const Settings& replication = settings.record("replication");
+/// Returns true if the replicas resync from a primary that restarts without its data.
+bool copies_empty_primary(const CompiledGroup& group, const Settings& settings) {
+  const Settings& replication = settings.map("replication");
   if (replication.has("empty_primary")) return replication.text("empty_primary") == "followed";
-  return returns_unmissed(group, settings) &&
+  return restarts_empty_undetected(group, settings) &&
          std::ranges::all_of(group.members, [&](const CompiledGroup::Member& member) {
            return StreamSettings(member, settings).mode() == "asynchronous";
          });
 }
 
-/// How many copies must have a write, as it is said; 0: all that are synchronous.
-int asked_for(const Settings& replication) {
-  // MySQL 8.0, Reference Manual: `rpl_semi_sync_source_wait_for_replica_count` is 1.
-  const bool for_one = replication.has("mode") && replication.text("mode") == "semi_synchronous";
-  return static_cast<int>(replication.number_or("acknowledged_by", for_one ? 1 : 0));
+/// Returns the number of replicas that must acknowledge a write; 0: all synchronous replicas.
+int configured_acks(const Settings& replication) {
+  // MySQL 8.0, Reference Manual: `rpl_semi_sync_source_wait_for_replica_count` defaults to 1.
+  const bool is_semi_synchronous =
+      replication.has("mode") && replication.text("mode") == "semi_synchronous";
+  return static_cast<int>(replication.number_or("acknowledged_by", is_semi_synchronous ? 1 : 0));
 }
 
-/// How many synchronous copies a primary waits for when this member is the primary.
-int acknowledging(const CompiledGroup& group, const Settings& settings, std::size_t primary) {
-  int all = 0;
+/// Returns how many synchronous replicas the member `primary` waits for while it is the primary.
+int required_acks(const CompiledGroup& group, const Settings& settings, std::size_t primary) {
+  int synchronous = 0;
   for (std::size_t j = 0; j < group.members.size(); ++j) {
-    all +=
+    synchronous +=
         j != primary && is_synchronous(StreamSettings(group.members[j], settings).mode()) ? 1 : 0;
   }
-  const int asked = asked_for(settings.record("replication"));
-  return asked > 0 ? std::min(all, asked) : all;
+  const int configured = configured_acks(settings.map("replication"));
+  return configured > 0 ? std::min(synchronous, configured) : synchronous;
 }
 
-/// A member acknowledges writes while it has enough synchronous copies, or waits for them no
-/// longer.
-void require_acknowledgements(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                              ModelBuilder& model) {
-  const SignalId alone = model.flag(plan_of(group).alone);
+/// Adds a condition to each member: as primary it needs enough synchronous replicas, unless it has
+/// degraded to asynchronous replication.
+void require_acknowledgements(CompiledGroup& group, const PolicyInputs& inputs,
+                              const Settings& settings, ModelBuilder& model) {
+  const SignalId is_degraded = model.nonzero_signal(replication_plan(group).is_degraded);
   for (std::size_t p = 0; p < group.members.size(); ++p) {
-    const int needed = acknowledging(group, settings, p);
-    if (needed == 0) continue;
-    std::vector<SignalId> strict;  // copies that are waited for without end
+    const int required = required_acks(group, settings, p);
+    if (required == 0) continue;
+    std::vector<SignalId> strict_replicas;  // waited for without a timeout
     const std::string& primary = group.members[p].name();
-    std::vector<SignalId> copies;
+    std::vector<SignalId> replicas;
     for (std::size_t j = 0; j < group.members.size(); ++j) {
       const CompiledGroup::Member& member = group.members[j];
       if (j == p || !is_synchronous(StreamSettings(member, settings).mode())) continue;
-      std::vector<SignalId> there{plan_of(group).members[j].usable};
-      if (member.feed.stream != nullptr) there.push_back(member.feed.stream->usable);
-      if (!view.reach.empty() && view.reach[p][j] != kNone<SignalId>) {
-        there.push_back(view.reach[p][j]);
+      std::vector<SignalId> conditions{replication_plan(group).members[j].usable};
+      if (member.feed.stream != nullptr) conditions.push_back(member.feed.stream->usable);
+      if (!inputs.reachable.empty() && inputs.reachable[p][j] != kNone<SignalId>) {
+        conditions.push_back(inputs.reachable[p][j]);
       }
-      copies.push_back(
-          model.all_of(fmt::format("{}/{} feeds {}", group.name, primary, member.name()), there));
-      if (!plan_of(group).members[j].degrades) strict.push_back(copies.back());
+      replicas.push_back(model.all_of(
+          fmt::format("{}/{} feeds {}", group.name, primary, member.name()), conditions));
+      if (!replication_plan(group).members[j].can_degrade)
+        strict_replicas.push_back(replicas.back());
     }
-    const std::string of = fmt::format("{}/{}", group.name, primary);
-    const SignalId enough = model.gate(of + "/acknowledged", needed, copies);
-    SignalId goes_on = alone;
-    if (!strict.empty()) {
-      const int waited_for = std::min(needed, static_cast<int>(strict.size()));
-      const SignalId those = model.gate(of + "/acknowledged strictly", waited_for, strict);
-      goes_on = model.gate(of + "/goes on", 2, {alone, those});
+    const std::string prefix = fmt::format("{}/{}", group.name, primary);
+    const SignalId enough_acks = model.add_gate(prefix + "/acknowledged", required, replicas);
+    SignalId can_proceed = is_degraded;
+    if (!strict_replicas.empty()) {
+      const int strict_required = std::min(required, static_cast<int>(strict_replicas.size()));
+      const SignalId strict_acks =
+          model.add_gate(prefix + "/acknowledged strictly", strict_required, strict_replicas);
+      can_proceed = model.add_gate(prefix + "/goes on", 2, {is_degraded, strict_acks});
     }
     group.members[p].conditions.push_back(
-        model.gate(of + "/may acknowledge", 1, {enough, goes_on}));
+        model.add_gate(prefix + "/may acknowledge", 1, {enough_acks, can_proceed}));
   }
 }
 
-/// Whether a copy would get the writes of a primary, and has what came before them.
-SignalId is_fed(const CompiledGroup& group, const GroupView& view, std::size_t primary,
-                std::size_t copy, ModelBuilder& model) {
-  const CompiledGroup::Member& member = group.members[copy];
-  std::vector<SignalId> there{member.component->usable};
-  if (plan_of(group).data_may_go) {
-    there.push_back(model.flag(plan_of(group).members[copy].whole));
+/// Returns a signal that is true while `replica` has its data and can replicate from `primary`.
+SignalId add_replicating_signal(const CompiledGroup& group, const PolicyInputs& inputs,
+                                std::size_t primary, std::size_t replica, ModelBuilder& model) {
+  const CompiledGroup::Member& member = group.members[replica];
+  std::vector<SignalId> conditions{member.component->usable};
+  if (replication_plan(group).can_lack_data) {
+    conditions.push_back(model.nonzero_signal(replication_plan(group).members[replica].has_data));
   }
-  if (member.feed.stream != nullptr) there.push_back(member.feed.stream->usable);
-  if (!view.reach.empty() && view.reach[primary][copy] != kNone<SignalId>) {
-    there.push_back(view.reach[primary][copy]);
+  if (member.feed.stream != nullptr) conditions.push_back(member.feed.stream->usable);
+  if (!inputs.reachable.empty() && inputs.reachable[primary][replica] != kNone<SignalId>) {
+    conditions.push_back(inputs.reachable[primary][replica]);
   }
-  if (there.size() == 1) return there[0];
-  return model.gate(fmt::format("{}/{} is followed by {}", group.name,
-                                group.members[primary].name(), member.name()),
-                    static_cast<int>(there.size()), there);
+  if (conditions.size() == 1) return conditions[0];
+  return model.add_gate(fmt::format("{}/{} is followed by {}", group.name,
+                                    group.members[primary].name(), member.name()),
+                        static_cast<int>(conditions.size()), conditions);
 }
 
-void react_min_replicas(const CompiledGroup& group, const GroupView& view, const Settings& by,
-                        ModelBuilder& model) {
+void add_min_replicas_reaction(const CompiledGroup& group, const PolicyInputs& inputs,
+                               const Settings& replication, ModelBuilder& model) {
   MinReplicasPlan plan;
-  Watches watches;
-  plan.max_lag = model.law(deterministic(by.number("max_lag")));
+  WatchList watches;
+  plan.max_lag = model.add_distribution(deterministic(replication.number("max_lag")));
   for (std::size_t p = 0; p < group.members.size(); ++p) {
-    const std::string of = fmt::format("{}/{}", group.name, group.members[p].name());
-    std::vector<SignalId> copies;
+    const std::string prefix = fmt::format("{}/{}", group.name, group.members[p].name());
+    std::vector<SignalId> replicas;
     for (std::size_t j = 0; j < group.members.size(); ++j) {
-      const std::optional<std::size_t>& from = group.members[j].feed.from;
-      if (j == p || (from && *from != p)) continue;  // a copy of a copy
-      copies.push_back(is_fed(group, view, p, j, model));
+      const std::optional<std::size_t>& upstream = group.members[j].feed.source_member;
+      if (j == p || (upstream && *upstream != p)) continue;  // cascaded replicas do not count
+      replicas.push_back(add_replicating_signal(group, inputs, p, j, model));
     }
     MinReplicasPlan::Member row;
-    row.enough =
-        model.gate(of + "/has followers", static_cast<int>(by.number("min_replicas")), copies);
-    row.takes = model.cell_of(plan_of(group).takes_writes[p]);
-    row.waited = model.timer(of + "/without followers");
-    watches.follow(row.enough);
+    row.has_enough_replicas = model.add_gate(
+        prefix + "/has followers", static_cast<int>(replication.number("min_replicas")), replicas);
+    row.accepts_writes = model.cell_of_flag(replication_plan(group).accepts_writes[p]);
+    row.max_lag_timer = model.add_timer(prefix + "/without followers");
+    watches.add_signal(row.has_enough_replicas);
     plan.members.push_back(row);
   }
-  model.reaction(group.name + "#min replicas", min_replicas(std::move(plan)), std::move(watches));
+  model.add_reaction(group.name + "#min replicas", make_min_replicas(std::move(plan)),
+                     std::move(watches));
 }
 
-/// What is followed of the writes of one member.
-ReplicationPlan::Member prepare_copy(const CompiledGroup& group, CompiledGroup::Member& member,
-                                     const Settings& settings, std::optional<double> within_s,
-                                     ModelBuilder& model) {
+/// Creates the cells and fluids that track the writes of one member.
+ReplicationPlan::Member prepare_replica(const CompiledGroup& group, CompiledGroup::Member& member,
+                                        const Settings& settings, std::optional<double> lag_limit_s,
+                                        ModelBuilder& model) {
   const StreamSettings stream(member, settings);
-  const std::string of = group.name + "/" + member.name();
+  const std::string prefix = group.name + "/" + member.name();
   const int members = static_cast<int>(group.members.size());
-  const bool first = &member == group.members.data();
+  const bool is_primary = &member == group.members.data();
   ReplicationPlan::Member row;
   row.usable = member.usable;
   const std::string& mode = stream.mode();
-  row.mode = is_synchronous(mode)     ? Mode::synchronous
-             : mode == "asynchronous" ? Mode::asynchronous
-                                      : Mode::periodic;
-  row.degrades =
-      row.mode == Mode::synchronous &&
-      (mode == "semi_synchronous" || settings.record("replication").has("degrade_after"));
+  row.mode = is_synchronous(mode)     ? SyncMode::synchronous
+             : mode == "asynchronous" ? SyncMode::asynchronous
+                                      : SyncMode::periodic;
+  row.can_degrade =
+      row.mode == SyncMode::synchronous &&
+      (mode == "semi_synchronous" || settings.map("replication").has("degrade_after"));
   if (stream.has("bandwidth")) {
-    row.most_per_s = stream.number_or("bandwidth", kInfinite) / stream.number_or("write_size", 1);
+    row.max_writes_per_s =
+        stream.number_or("bandwidth", kInfinite) / stream.number_or("write_size", 1);
   }
-  row.standing =
-      model.cell({of + "/standing", 0, ReplicationPlan::kCopying, ReplicationPlan::kInStep});
-  row.lacks = model.cell({of + "/lacks", 0, members + 1, 0});
-  row.known = model.cell({of + "/known to lack", 0, 1, 0});
-  row.diverged = model.cell({of + "/diverged", 0, 1, 0});
-  row.whole = model.cell({of + "/whole", 0, 1, 1});
-  row.fit = model.cell({of + "/fit", 0, 1, 1});
-  row.worth = model.cell({of + "/worth", 0, 2 * members + 1, first ? 0 : members});
-  row.behind = model.fluid({of + "/behind", 0.0, kInfinite, 0.0});
-  if (within_s) row.too_old = model.cell({of + "/too old", 0, 1, 0});
-  if (row.mode == Mode::asynchronous) {
-    LawPtr lag = stream.law("lag");
-    if (within_s) {
-      row.lags_too_far = lag->complement(*within_s);
-      if (row.lags_too_far > 0 && row.lags_too_far < 1) lag = at_most(lag, *within_s);
+  row.sync_state = model.add_cell(
+      {prefix + "/standing", 0, ReplicationPlan::kResyncing, ReplicationPlan::kInSync});
+  row.missing_writes = model.add_cell({prefix + "/lacks", 0, members + 1, 0});
+  row.known_behind = model.add_cell({prefix + "/known to lack", 0, 1, 0});
+  row.has_diverged = model.add_cell({prefix + "/diverged", 0, 1, 0});
+  row.has_data = model.add_cell({prefix + "/whole", 0, 1, 1});
+  row.is_promotable = model.add_cell({prefix + "/fit", 0, 1, 1});
+  row.promotion_order =
+      model.add_cell({prefix + "/worth", 0, 2 * members + 1, is_primary ? 0 : members});
+  row.backlog = model.add_fluid({prefix + "/behind", 0.0, kInfinite, 0.0});
+  if (lag_limit_s) row.lag_exceeded = model.add_cell({prefix + "/too old", 0, 1, 0});
+  if (row.mode == SyncMode::asynchronous) {
+    DistributionPtr lag = stream.distribution("lag");
+    if (lag_limit_s) {
+      row.excess_lag_probability = lag->survival(*lag_limit_s);
+      if (row.excess_lag_probability > 0 && row.excess_lag_probability < 1)
+        lag = truncated(lag, *lag_limit_s);
     }
     if (lag->mean() > 0) {
-      row.lag = model.law(lag);
-      row.unsent = model.fluid({of + "/unsent", 0.0, kInfinite, 0.0, row.lag});
+      row.lag = model.add_distribution(lag);
+      row.unsent = model.add_fluid({prefix + "/unsent", 0.0, kInfinite, 0.0, row.lag});
     }
     const double delay_s = stream.number_or("delay", 0.0);
     if (delay_s > 0) {
-      row.delay = model.law(deterministic(delay_s));
-      row.wire = model.fluid({of + "/on the wire", 0.0, kInfinite, 0.0, row.delay});
+      row.network_delay = model.add_distribution(deterministic(delay_s));
+      row.in_flight =
+          model.add_fluid({prefix + "/on the wire", 0.0, kInfinite, 0.0, row.network_delay});
     }
   }
-  if (row.mode == Mode::periodic) {
-    row.unsent = model.fluid({of + "/since the snapshot", 0.0, kInfinite, 0.0});
-    row.every = model.law(stream.law("every"));
-    row.ship = model.law(stream.law("ship"));
+  if (row.mode == SyncMode::periodic) {
+    row.unsent = model.add_fluid({prefix + "/since the snapshot", 0.0, kInfinite, 0.0});
+    row.snapshot_interval = model.add_distribution(stream.distribution("every"));
+    row.ship_time = model.add_distribution(stream.distribution("ship"));
   }
-  row.from = member.feed.from;
-  member.feed.behind = row.behind;
-  member.feed.unsent = row.unsent;
+  row.upstream = member.feed.source_member;
+  member.feed.backlog = row.backlog;
+  member.feed.unsent_writes = row.unsent;
   if (member.component == nullptr) return row;
   for (const CompiledMode& m : member.component->modes) {
-    if (m.destroys_data) row.destroying.push_back(m.id);
-    if (m.shows == CompiledMode::Shows::hangs) row.hanging.push_back(m.id);
+    if (m.destroys_data) row.data_loss_modes.push_back(m.id);
+    if (m.sign == CompiledMode::FailureSign::hangs) row.hang_modes.push_back(m.id);
   }
   return row;
 }
 
-/// Of several copies the one that is likely to lack least comes first. Returns the longest lag.
-double rank_copies(const CompiledGroup& group, const Settings& settings, ReplicationPlan& plan,
-                   ModelBuilder& model) {
+/// Ranks the replicas by mean lag and fills `cascade_order`. Returns the longest mean lag.
+double rank_replicas(const CompiledGroup& group, const Settings& settings, ReplicationPlan& plan,
+                     ModelBuilder& model) {
   std::vector<std::pair<double, std::size_t>> lags_s;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const StreamSettings stream(group.members[m], settings);
     const ReplicationPlan::Member& row = plan.members[m];
-    const double lag_s = row.mode == Mode::synchronous ? -1.0
-                         : row.mode == Mode::asynchronous
-                             ? stream.law("lag")->mean() + stream.number_or("delay", 0)
-                             : 0.5 * stream.law("every")->mean() + stream.law("ship")->mean();
+    const double lag_s =
+        row.mode == SyncMode::synchronous ? -1.0
+        : row.mode == SyncMode::asynchronous
+            ? stream.distribution("lag")->mean() + stream.number_or("delay", 0)
+            : 0.5 * stream.distribution("every")->mean() + stream.distribution("ship")->mean();
     lags_s.emplace_back(lag_s, m);
   }
-  std::vector<bool> placed(group.members.size(), false);
-  while (plan.in_order.size() < group.members.size()) {
+  std::vector<bool> is_ordered(group.members.size(), false);
+  while (plan.cascade_order.size() < group.members.size()) {
     for (std::size_t m = 0; m < group.members.size(); ++m) {
-      const std::optional<std::size_t>& from = plan.members[m].from;
-      if (placed[m] || (from && !placed[*from])) continue;
-      placed[m] = true;
-      plan.in_order.push_back(m);
-      if (!from) continue;
-      if (plan.by_head == kNone<FluidId>) {
-        plan.by_head = model.fluid({group.name + "/by this head", 0.0, kInfinite, 0.0});
+      const std::optional<std::size_t>& upstream = plan.members[m].upstream;
+      if (is_ordered[m] || (upstream && !is_ordered[*upstream])) continue;
+      is_ordered[m] = true;
+      plan.cascade_order.push_back(m);
+      if (!upstream) continue;
+      if (plan.primary_writes == kNone<FluidId>) {
+        plan.primary_writes = model.add_fluid({group.name + "/by this head", 0.0, kInfinite, 0.0});
       }
-      lags_s[m].first = std::max(0.0, lags_s[m].first) + std::max(0.0, lags_s[*from].first);
+      lags_s[m].first = std::max(0.0, lags_s[m].first) + std::max(0.0, lags_s[*upstream].first);
     }
   }
   std::ranges::sort(lags_s);
   for (std::size_t rank = 0, i = 0; i < lags_s.size(); ++i) {
     if (i > 0 && lags_s[i].first > lags_s[i - 1].first) ++rank;
-    plan.members[lags_s[i].second].rank = static_cast<int>(rank) + 1;
+    plan.members[lags_s[i].second].lag_rank = static_cast<int>(rank) + 1;
   }
   return std::max(0.0, lags_s.back().first);
 }
 
-/// Whether a copy that lacks writes is promoted.
-void take_stale_promotion(ReplicationPlan& plan, const Settings& settings,
-                          std::optional<double> within_s, ModelBuilder& model) {
-  const std::string& stale = settings.chosen("stale_promotion");
-  plan.stale = stale == "never"     ? ReplicationPlan::Stale::never
-               : stale == "at_once" ? ReplicationPlan::Stale::at_once
-               : stale == "within"  ? ReplicationPlan::Stale::within
-                                    : ReplicationPlan::Stale::after;
-  if (within_s) plan.stale_within = model.law(deterministic(*within_s));
-  if (stale == "after") {
-    plan.stale_after = model.law(settings.record("stale_promotion").law("after"));
+/// Applies `stale_promotion`, which decides whether a replica that misses writes may be promoted.
+void set_stale_promotion(ReplicationPlan& plan, const Settings& settings,
+                         std::optional<double> lag_limit_s, ModelBuilder& model) {
+  const std::string& choice = settings.chosen_key("stale_promotion");
+  plan.stale_promotion = choice == "never"     ? ReplicationPlan::StalePromotion::never
+                         : choice == "at_once" ? ReplicationPlan::StalePromotion::at_once
+                         : choice == "within"  ? ReplicationPlan::StalePromotion::within
+                                               : ReplicationPlan::StalePromotion::after;
+  if (lag_limit_s) plan.promotion_lag_limit = model.add_distribution(deterministic(*lag_limit_s));
+  if (choice == "after") {
+    plan.stale_wait_time =
+        model.add_distribution(settings.map("stale_promotion").distribution("after"));
   }
-  // Patroni 3 with synchronous_mode and SQL Server's availability groups fail over by themselves
-  // only to synchronous replicas. Without any, the default is to promote a streaming replica.
+  // Patroni 3 with synchronous_mode and SQL Server availability groups fail over automatically only
+  // to synchronous replicas. If there is none, the default is to promote a streaming replica.
   const bool is_strict =
-      settings.given("stale_promotion") ||
-      std::ranges::count(plan.members, Mode::synchronous, &ReplicationPlan::Member::mode) > 0;
-  if (!is_strict || !plan.promotes || (stale != "never" && stale != "after")) return;
+      settings.is_explicit("stale_promotion") ||
+      std::ranges::count(plan.members, SyncMode::synchronous, &ReplicationPlan::Member::mode) > 0;
+  if (!is_strict || !plan.promotes_standby || (choice != "never" && choice != "after")) return;
   for (ReplicationPlan::Member& member : plan.members)
-    member.is_always_stale = member.unsent != kNone<FluidId> || member.wire != kNone<FluidId>;
+    member.is_always_stale = member.unsent != kNone<FluidId> || member.in_flight != kNone<FluidId>;
 }
 
 void add_cells(ReplicationPlan& plan, const std::string& group, ModelBuilder& model) {
   const int members = static_cast<int>(plan.members.size());
-  plan.head = model.cell({group + "/head", 0, members - 1, 0});
-  plan.head_alive = model.cell({group + "/head alive", 0, 1, 1});
-  plan.handed_to = model.cell({group + "/handed to", 0, members, 0});
-  plan.old_acts = model.cell({group + "/old acts", 0, 1, 0});
-  plan.acknowledges = model.cell({group + "/acknowledges", 0, 1, 1});
-  plan.alone = model.cell({group + "/alone", 0, 1, 0});
-  plan.stale_may = model.cell({group + "/stale may", 0, 1, 0});
-  plan.data_there = model.cell({group + "/data there", 0, 1, 1});
-  plan.newest_there = model.cell({group + "/newest there", 0, 1, 1});
-  plan.doomed = model.fluid({group + "/doomed", 0.0, kInfinite, 0.0});
-  plan.lost = model.measure(group + "/lost writes");
-  plan.data_loss = model.measure(group + "/data losses");
-  plan.head_failed = model.measure(group + "/primary failed");
+  plan.primary_index = model.add_cell({group + "/head", 0, members - 1, 0});
+  plan.primary_alive = model.add_cell({group + "/head alive", 0, 1, 1});
+  plan.handover_target = model.add_cell({group + "/handed to", 0, members, 0});
+  plan.has_second_writer = model.add_cell({group + "/old acts", 0, 1, 0});
+  plan.can_acknowledge = model.add_cell({group + "/acknowledges", 0, 1, 1});
+  plan.is_degraded = model.add_cell({group + "/alone", 0, 1, 0});
+  plan.stale_wait_over = model.add_cell({group + "/stale may", 0, 1, 0});
+  plan.data_exists = model.add_cell({group + "/data there", 0, 1, 1});
+  plan.not_blocked_by_lag = model.add_cell({group + "/newest there", 0, 1, 1});
+  plan.doomed_writes = model.add_fluid({group + "/doomed", 0.0, kInfinite, 0.0});
+  plan.lost_writes = model.add_measure(group + "/lost writes");
+  plan.data_losses = model.add_measure(group + "/data losses");
+  plan.primary_failures = model.add_measure(group + "/primary failed");
 }
 
-/// Where failures destroy data: what comes back from a backup.
+/// Sets up the restore after a total loss of data. Without `backup` the group restarts empty.
 void add_backup(CompiledGroup& group, ReplicationPlan& plan, const Settings& settings,
                 ModelBuilder& model) {
-  plan.since_backup = model.fluid({group.name + "/since the backup", 0.0, kInfinite, 0.0});
-  const bool backup = settings.has("backup");
-  group.copies->endless = !backup;
-  if (!backup) {
-    plan.restore = model.law(deterministic(0.0));
+  plan.since_backup = model.add_fluid({group.name + "/since the backup", 0.0, kInfinite, 0.0});
+  const bool has_backup = settings.has("backup");
+  group.replication->unbounded_loss = !has_backup;
+  if (!has_backup) {
+    plan.restore_time = model.add_distribution(deterministic(0.0));
     return;
   }
-  const Settings& by = settings.record("backup");
-  plan.backup_every = model.law(by.law("every"));
-  plan.backups = group.backups;
-  plan.restore = model.law(by.law("restore"));
-  group.longest_wait_s = by.law("restore")->mean();
+  const Settings& backup_settings = settings.map("backup");
+  plan.backup_interval = model.add_distribution(backup_settings.distribution("every"));
+  plan.backups_working = group.backups_running;
+  plan.restore_time = model.add_distribution(backup_settings.distribution("restore"));
+  group.longest_mean_wait_s = backup_settings.distribution("restore")->mean();
 }
 
-/// Reads need no acknowledgement; those that any copy may answer need no role either.
-void add_reads(CompiledGroup& group, ReplicationPlan& plan, const Settings& settings,
-               ModelBuilder& model) {
-  group.for_reads = std::make_unique<CompiledGroup>();
-  CompiledGroup& reads = *group.for_reads;
+/// Adds the group that reads use. Reads need no acknowledgement, and with `reads: any` no primary.
+void add_read_group(CompiledGroup& group, ReplicationPlan& plan, const Settings& settings,
+                    ModelBuilder& model) {
+  group.read_group = std::make_unique<CompiledGroup>();
+  CompiledGroup& reads = *group.read_group;
   reads.name = group.name + "/reads";
   reads.members = group.members;
-  reads.roles.places = group.roles.places;
+  reads.roles.active_count = group.roles.active_count;
   if (settings.text("reads") != "any") {
-    reads.reads_of = &group;
+    reads.read_group_of = &group;
     return;
   }
-  reads.roles.places = 0;
-  const bool bounded = settings.has("max_staleness");
-  if (bounded) plan.max_staleness = model.law(deterministic(settings.number("max_staleness")));
+  reads.roles.active_count = 0;
+  const bool limits_staleness = settings.has("max_staleness");
+  if (limits_staleness)
+    plan.max_staleness = model.add_distribution(deterministic(settings.number("max_staleness")));
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     CompiledGroup::Member& member = reads.members[m];
-    member.active = member.doing = member.stale = kNone<CellId>;
-    member.lacks = plan.members[m].lacks;
-    if (!bounded) continue;
-    CellId& fresh = plan.members[m].fresh;
-    fresh = model.cell({group.name + "/" + member.name() + "/fresh", 0, 1, 1});
-    member.conditions.push_back(model.flag(fresh));
+    member.active = member.failover_state = member.superseded = kNone<CellId>;
+    member.missing_writes = plan.members[m].missing_writes;
+    if (!limits_staleness) continue;
+    CellId& is_fresh = plan.members[m].is_fresh;
+    is_fresh = model.add_cell({group.name + "/" + member.name() + "/fresh", 0, 1, 1});
+    member.conditions.push_back(model.nonzero_signal(is_fresh));
   }
 }
 
-/// A primary waits for its synchronous copies.
-void wait_for_copies(CompiledGroup& group, const ReplicationPlan& plan, const Settings& settings,
-                     ModelBuilder& model) {
-  const SignalId acknowledges = model.flag(plan.acknowledges);
-  group.conditions.push_back(acknowledges);
-  group.pauses.push_back(acknowledges);
-  group.waits.emplace_back(acknowledges, "resync");
-  group.answers = 1;
+/// Makes writes wait until enough synchronous replicas can acknowledge them.
+void add_synchronous_wait(CompiledGroup& group, const ReplicationPlan& plan,
+                          const Settings& settings, ModelBuilder& model) {
+  const SignalId can_acknowledge = model.nonzero_signal(plan.can_acknowledge);
+  group.conditions.push_back(can_acknowledge);
+  group.pause_conditions.push_back(can_acknowledge);
+  group.waits.emplace_back(can_acknowledge, "resync");
+  group.required_acks = 1;
   for (std::size_t p = 0; p < group.members.size(); ++p) {
-    group.answers = std::max(group.answers, 1 + acknowledging(group, settings, p));
-    group.members[p].answers = plan.members[p].mode == Mode::synchronous ? 1 : 0;
+    group.required_acks = std::max(group.required_acks, 1 + required_acks(group, settings, p));
+    group.members[p].ack_votes = plan.members[p].mode == SyncMode::synchronous ? 1 : 0;
   }
-  if (!group.networked) require_acknowledgements(group, {}, settings, model);
+  if (!group.has_network) require_acknowledgements(group, {}, settings, model);
 }
 
-void prepare_replicas(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  group.need = 1;
-  group.notes = std::make_shared<ReplicationPlan>();
-  ReplicationPlan& plan = plan_of(group);
-  const Settings& by = settings.record("replication");
-  std::optional<double> within_s;
-  if (settings.chosen("stale_promotion") == "within") {
-    within_s = settings.record("stale_promotion").number("within");
+void prepare_primary_replica(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+  group.min_healthy = 1;
+  group.policy_data = std::make_shared<ReplicationPlan>();
+  ReplicationPlan& plan = replication_plan(group);
+  const Settings& replication = settings.map("replication");
+  std::optional<double> lag_limit_s;
+  if (settings.chosen_key("stale_promotion") == "within") {
+    lag_limit_s = settings.map("stale_promotion").number("within");
   }
   for (CompiledGroup::Member& member : group.members) {
-    plan.members.push_back(prepare_copy(group, member, settings, within_s, model));
-    member.behind = plan.members.back().lacks;
+    plan.members.push_back(prepare_replica(group, member, settings, lag_limit_s, model));
+    member.is_lagging = plan.members.back().missing_writes;
   }
-  const auto any = [&](const auto& is) { return std::ranges::any_of(plan.members, is); };
-  using Copy = ReplicationPlan::Member;
-  const bool destroyed = any([](const Copy& copy) { return !copy.destroying.empty(); });
-  const bool copies_take_time = by.has("data") && by.has("resync");
-  const double longest_lag_s = rank_copies(group, settings, plan, model);
-  plan.data_may_go = destroyed || copies_take_time;
+  const auto any_member = [&](const auto& predicate) {
+    return std::ranges::any_of(plan.members, predicate);
+  };
+  using Replica = ReplicationPlan::Member;
+  const bool can_lose_data =
+      any_member([](const Replica& replica) { return !replica.data_loss_modes.empty(); });
+  const bool resync_takes_time = replication.has("data") && replication.has("resync");
+  const double longest_lag_s = rank_replicas(group, settings, plan, model);
+  plan.can_lack_data = can_lose_data || resync_takes_time;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     CompiledGroup::Member& member = group.members[m];
-    member.has_caught_up = model.equals(plan.members[m].lacks, 0);
-    if (!plan.data_may_go) continue;
-    member.has_data = model.flag(plan.members[m].whole);
+    member.has_caught_up = model.equals_signal(plan.members[m].missing_writes, 0);
+    if (!plan.can_lack_data) continue;
+    member.has_data = model.nonzero_signal(plan.members[m].has_data);
     member.conditions.push_back(member.has_data);
   }
-  plan.acknowledged_by = asked_for(by);
-  plan.promotes = settings.text("promotion") == "takeover";
-  plan.rewinds = by.text("diverged") == "rewind";
-  plan.follows_empty = destroyed && plan.promotes && follows_empty(group, settings);
-  take_stale_promotion(plan, settings, within_s, model);
-  plan.copy =
-      model.law(deterministic(copies_take_time ? by.number("data") / by.number("resync") : 0.0));
-  if (any([](const Copy& copy) { return copy.degrades; })) {
-    plan.degrade_after = model.law(deterministic(by.number_or("degrade_after", 10.0)));
-    plan.waits_for_hung = by.truth("waits_for_hung");
+  plan.required_acks = configured_acks(replication);
+  plan.promotes_standby = settings.text("promotion") == "takeover";
+  plan.rewinds_diverged = replication.text("diverged") == "rewind";
+  plan.copies_empty_primary =
+      can_lose_data && plan.promotes_standby && copies_empty_primary(group, settings);
+  set_stale_promotion(plan, settings, lag_limit_s, model);
+  plan.resync_time = model.add_distribution(deterministic(
+      resync_takes_time ? replication.number("data") / replication.number("resync") : 0.0));
+  if (any_member([](const Replica& replica) { return replica.can_degrade; })) {
+    plan.degrade_delay =
+        model.add_distribution(deterministic(replication.number_or("degrade_after", 10.0)));
+    plan.waits_for_hung = replication.boolean("waits_for_hung");
   }
   add_cells(plan, group.name, model);
-  group.copies = {plan.lost, plan.data_loss};
-  group.copies->promotes = plan.promotes;
-  group.copies->longest_lag_s = longest_lag_s;
-  group.interrupted = {plan.head_failed};
-  if (destroyed) add_backup(group, plan, settings, model);
-  const double wait_s = std::max(group.longest_wait_s, model.law(plan.copy).mean());
-  prepare_roles(group, settings, 1, model);
-  group.longest_wait_s = std::max(group.longest_wait_s, wait_s);
-  group.waits.emplace_back(model.flag(plan.newest_there), "newest copy");
-  group.waits.emplace_back(model.flag(plan.data_there), "restore");
-  add_reads(group, plan, settings, model);
-  if (by.has("min_replicas")) {
+  group.replication = {plan.lost_writes, plan.data_losses};
+  group.replication->loses_split_writes = plan.promotes_standby;
+  group.replication->max_mean_lag_s = longest_lag_s;
+  group.in_flight = {plan.primary_failures};
+  if (can_lose_data) add_backup(group, plan, settings, model);
+  const double wait_s =
+      std::max(group.longest_mean_wait_s, model.distribution(plan.resync_time).mean());
+  prepare_failover(group, settings, 1, model);
+  group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, wait_s);
+  group.waits.emplace_back(model.nonzero_signal(plan.not_blocked_by_lag), "newest copy");
+  group.waits.emplace_back(model.nonzero_signal(plan.data_exists), "restore");
+  add_read_group(group, plan, settings, model);
+  if (replication.has("min_replicas")) {
     for (CompiledGroup::Member& member : group.members) {
-      const CellId takes =
-          model.cell({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
-      plan.takes_writes.push_back(model.flag(takes));
-      member.conditions.push_back(plan.takes_writes.back());
+      const CellId accepts_writes =
+          model.add_cell({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
+      plan.accepts_writes.push_back(model.nonzero_signal(accepts_writes));
+      member.conditions.push_back(plan.accepts_writes.back());
     }
   }
-  if (any([](const Copy& copy) { return copy.mode == Mode::synchronous; })) {
-    wait_for_copies(group, plan, settings, model);
+  if (any_member([](const Replica& replica) { return replica.mode == SyncMode::synchronous; })) {
+    add_synchronous_wait(group, plan, settings, model);
   }
 }
 
-void connect_replicas(CompiledGroup& group, const GroupView& view, const Settings& settings,
+void add_replica_conditions(CompiledGroup& group, const PolicyInputs& inputs,
+                            const Settings& settings, ModelBuilder& model) {
+  require_acknowledgements(group, inputs, settings, model);
+}
+
+void add_group_timers(CompiledGroup& group, const Settings& settings, ReplicationPlan& plan,
                       ModelBuilder& model) {
-  require_acknowledgements(group, view, settings, model);
+  plan.settle_timer = model.add_timer(group.name + "/copies settle");
+  plan.zero_delay = model.add_distribution(deterministic(0.0));
+  if (plan.degrade_delay != kNone<DistributionId>) {
+    plan.degrade_timer = model.add_timer(
+        group.name + "/degrade", group.name + " no longer waits for its synchronous copies");
+  }
+  if (plan.stale_promotion == ReplicationPlan::StalePromotion::after) {
+    plan.stale_wait_timer = model.add_timer(
+        group.name + "/allow stale", "a copy of " + group.name + " that is behind may be promoted");
+  }
+  if (plan.backup_interval != kNone<DistributionId>)
+    plan.backup_timer = model.add_timer(group.name + "/backup");
+  if (plan.restore_time != kNone<DistributionId>) {
+    plan.restore_timer =
+        model.add_timer(group.name + "/restored", group.name + " is restored from its backup");
+    const std::string crew = settings.has("backup") ? settings.map("backup").crew("restore") : "";
+    group.add_crew_task(crew, plan.restore_timer, plan.restore_time);
+  }
 }
 
-void react_replicas(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                    ModelBuilder& model) {
-  ReplicationPlan& plan = plan_of(group);
-  if (!plan.takes_writes.empty()) {
-    react_min_replicas(group, view, settings.record("replication"), model);
+void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs,
+                           const Settings& settings, ModelBuilder& model) {
+  ReplicationPlan& plan = replication_plan(group);
+  if (!plan.accepts_writes.empty()) {
+    add_min_replicas_reaction(group, inputs, settings.map("replication"), model);
   }
-  Watches watches;
-  RoleRules rules;
-  plan.sources = view.writes;
-  group.copies->writes = group.interrupted->writes = view.writes;
-  follow(watches, view.writes);
+  WatchList watches;
+  FailoverOptions options;
+  plan.write_sources = inputs.writes;
+  group.replication->writes = group.in_flight->writes = inputs.writes;
+  watch_write_rate(watches, inputs.writes);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     ReplicationPlan::Member& row = plan.members[m];
-    const std::string of = group.name + "/" + member.name();
-    const std::string who = member.name() + " of " + group.name;
-    row.could_serve = view.could_serve[m];
-    row.active = member.active;
-    row.doing = member.doing;
-    row.stale = member.stale;
-    if (member.feed.stream != nullptr) row.stream = member.feed.stream->usable;
-    if (!view.reach.empty()) row.reach = view.reach[m];
-    for (const SignalId signal : {row.usable, row.could_serve, row.stream}) watches.follow(signal);
-    for (const SignalId signal : row.reach) watches.follow(signal);
-    for (const CellId cell : {row.active, row.doing, row.stale}) watches.cells.push_back(cell);
-    for (const ModeId mode : row.destroying) watches.modes.push_back(mode);
-    if (std::isfinite(row.most_per_s)) {
-      row.caught_up = model.timer(of + "/caught up", who + " has caught up");
+    const std::string prefix = group.name + "/" + member.name();
+    const std::string label = member.name() + " of " + group.name;
+    row.could_serve = inputs.could_serve[m];
+    row.is_active = member.active;
+    row.failover_state = member.failover_state;
+    row.is_superseded = member.superseded;
+    if (member.feed.stream != nullptr) row.stream_usable = member.feed.stream->usable;
+    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
+    for (const SignalId signal : {row.usable, row.could_serve, row.stream_usable})
+      watches.add_signal(signal);
+    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
+    for (const CellId cell : {row.is_active, row.failover_state, row.is_superseded})
+      watches.cells.push_back(cell);
+    for (const ModeId mode : row.data_loss_modes) watches.modes.push_back(mode);
+    if (std::isfinite(row.max_writes_per_s)) {
+      row.catch_up_timer = model.add_timer(prefix + "/caught up", label + " has caught up");
     }
-    if (row.fresh != kNone<CellId>) {
-      row.too_stale = model.timer(of + "/too stale", who + " is too far behind for reads");
+    if (row.is_fresh != kNone<CellId>) {
+      row.staleness_timer =
+          model.add_timer(prefix + "/too stale", label + " is too far behind for reads");
     }
-    if (row.too_old != kNone<CellId>) {
-      row.grows_old = model.timer(of + "/grows old", who + " lacks too much to be promoted");
+    if (row.lag_exceeded != kNone<CellId>) {
+      row.lag_limit_timer =
+          model.add_timer(prefix + "/grows old", label + " lacks too much to be promoted");
     }
-    row.copied = model.timer(of + "/copied", who + " is copied anew");
-    if (row.mode == Mode::periodic) {
-      row.snapshot = model.timer(of + "/snapshot");
-      row.shipped =
-          model.timer(of + "/shipped", "a snapshot of " + group.name + " reaches " + member.name());
+    row.resync_timer = model.add_timer(prefix + "/copied", label + " is copied anew");
+    if (row.mode == SyncMode::periodic) {
+      row.snapshot_timer = model.add_timer(prefix + "/snapshot");
+      row.ship_timer = model.add_timer(prefix + "/shipped",
+                                       "a snapshot of " + group.name + " reaches " + member.name());
     }
-    rules.replay_s.push_back(StreamSettings(member, settings).number_or("replay", 0.0));
-    rules.fit.push_back(model.flag(row.fit));
-    if (plan.data_may_go) rules.whole.push_back(model.flag(row.whole));
-    rules.standing.push_back(row.worth);
+    options.replay_s.push_back(StreamSettings(member, settings).number_or("replay", 0.0));
+    options.is_promotable.push_back(model.nonzero_signal(row.is_promotable));
+    if (plan.can_lack_data) options.has_data.push_back(model.nonzero_signal(row.has_data));
+    options.promotion_order.push_back(row.promotion_order);
   }
-  rules.stays_empty = plan.follows_empty;
-  plan.settle = model.timer(group.name + "/copies settle");
-  plan.at_once = model.law(deterministic(0.0));
-  if (plan.degrade_after != kNone<LawId>) {
-    plan.degrade = model.timer(group.name + "/degrade",
-                               group.name + " no longer waits for its synchronous copies");
-  }
-  if (plan.stale == ReplicationPlan::Stale::after) {
-    plan.allow_stale = model.timer(group.name + "/allow stale",
-                                   "a copy of " + group.name + " that is behind may be promoted");
-  }
-  if (plan.backup_every != kNone<LawId>) plan.backup = model.timer(group.name + "/backup");
-  if (plan.restore != kNone<LawId>) {
-    plan.restored =
-        model.timer(group.name + "/restored", group.name + " is restored from its backup");
-    const std::string crew =
-        settings.has("backup") ? settings.record("backup").crew("restore") : "";
-    group.done_by(crew, plan.restored, plan.restore);
-  }
-  model.reaction(group.name + "#replication", replication(std::move(plan)), std::move(watches));
-  group.notes.reset();
-  react_roles(group, view, settings, rules, model);
+  options.empty_stays_active = plan.copies_empty_primary;
+  add_group_timers(group, settings, plan, model);
+  model.add_reaction(group.name + "#replication", make_replication(std::move(plan)),
+                     std::move(watches));
+  group.policy_data.reset();
+  add_failover_reaction(group, inputs, settings, options, model);
 }
 
 Parameter replication_key() {
-  auto record = std::make_shared<Record>();
-  record->name = "replication";
-  record->help = "How writes reach the copies. A stream may have settings of its own.";
-  record->parameters = stream_keys();
-  std::vector<Parameter>& keys = record->parameters;
+  auto schema = std::make_shared<MapSchema>();
+  schema->name = "replication";
+  schema->help = "How writes reach the copies. A stream may have settings of its own.";
+  schema->parameters = stream_keys();
+  std::vector<Parameter>& keys = schema->parameters;
   keys.push_back(count("acknowledged_by", 1000, "", "",
                        "Number of synchronous copies that must store a write before it is "
                        "acknowledged. Default: all of them."));
@@ -520,7 +550,7 @@ Parameter replication_key() {
       "Time for which the primary waits for missing synchronous copies before it goes on without "
       "them. Default: 10s with `semi_synchronous`, as MySQL's rpl_semi_sync_source_timeout; with "
       "`synchronous` the primary never goes on without them."));
-  keys.push_back(truth(
+  keys.push_back(boolean(
       "waits_for_hung",
       "Whether the primary waits for a copy that hangs while it is still heard, in spite of "
       "`degrade_after` (Galera: evs.suspect_timeout evicts only members that are not heard)."));
@@ -533,31 +563,31 @@ Parameter replication_key() {
                      .by_default("10s", "Redis 7, redis.conf: min-replicas-max-lag"));
   for (Parameter& p : resync_keys()) keys.push_back(std::move(p));
   keys.push_back(
-      word("diverged", {"full", "rewind"},
-           "What a former primary does with writes that its successor lacks. "
-           "full: it is copied anew in full. rewind: it drops them and follows.")
+      keyword("diverged", {"full", "rewind"},
+              "What a former primary does with writes that its successor lacks. "
+              "full: it is copied anew in full. rewind: it drops them and follows.")
           .by_default("full", "PostgreSQL 15, pg_basebackup; pg_rewind must be asked for"));
-  keys.push_back(word(
+  keys.push_back(keyword(
       "empty_primary", {"followed", "replaced"},
       "What the copies do with a primary that returns without its data before it is missed. "
       "followed: they copy it and lose theirs, as Redis does without persistence; all data go "
       "back to the `backup`. replaced: a copy is promoted as soon as it is missed (PostgreSQL, "
       "MySQL). Default: followed if all streams are asynchronous and a member without its data is "
       "on average back before it is missed, else replaced."));
-  return record_of("replication", record, record->help);
+  return map_of("replication", schema, schema->help);
 }
 
 }  // namespace
 
 std::vector<Parameter> stream_keys() {
   return {
-      word("mode", {"asynchronous", "synchronous", "semi_synchronous", "periodic"},
-           "When a write is acknowledged. asynchronous: at once. synchronous: when "
-           "the copy has it. semi_synchronous: the same, up to a time-out. periodic: "
-           "at once, and snapshots carry the writes to the copy.")
+      keyword("mode", {"asynchronous", "synchronous", "semi_synchronous", "periodic"},
+              "When a write is acknowledged. asynchronous: at once. synchronous: when "
+              "the copy has it. semi_synchronous: the same, up to a time-out. periodic: "
+              "at once, and snapshots carry the writes to the copy.")
           .by_default("asynchronous",
                       "PostgreSQL, MySQL and Redis replicate asynchronously unless told otherwise"),
-      law_of_time("lag",
+      random_time("lag",
                   "Age of the oldest acknowledged write that has not been sent. Unsent "
                   "writes are lost with the primary.")
           .by_default("0s", "sent as soon as written"),
@@ -570,8 +600,8 @@ std::vector<Parameter> stream_keys() {
                "Rate of data that the stream can carry; needs `write_size`. Writes beyond it wait, "
                "and are sent with spare bandwidth. Default: no limit.")
           .above_zero(),
-      law_of_time("every", "Time from one snapshot to the next; with `periodic`."),
-      law_of_time("ship", "Time until a snapshot can be used at the copy.")
+      random_time("every", "Time from one snapshot to the next; with `periodic`."),
+      random_time("ship", "Time until a snapshot can be used at the copy.")
           .by_default("0s", "a snapshot that is there at once"),
       quantity("replay", Dimension::duration,
                "Time that a promoted copy needs to apply what it has received but "
@@ -581,25 +611,24 @@ std::vector<Parameter> stream_keys() {
 
 Policy primary_replica_policy() {
   Policy policy;
-  policy.record = {"primary_replica",
+  policy.schema = {"primary_replica",
                    "One member takes the writes and the others copy them. When that member is lost "
                    "a copy is promoted.",
                    group_keys()};
-  std::vector<Parameter>& keys = policy.record.parameters;
+  std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(sessions_key());
-  keys.push_back(replication_key().needed());
-  auto record_called = [](const char* name, const char* help, std::vector<Parameter> parameters) {
-    return record_of(name, std::make_shared<Record>(Record{name, help, std::move(parameters)}),
-                     help);
+  keys.push_back(replication_key().required());
+  auto schema_key = [](const char* name, const char* help, std::vector<Parameter> parameters) {
+    return map_of(name, std::make_shared<MapSchema>(MapSchema{name, help, std::move(parameters)}),
+                  help);
   };
   keys.push_back(
       choice_of(
           "stale_promotion", "stale promotion",
-          {record_called("never", "The group waits for the newest copy.", {}),
-           record_called("at_once",
-                         "A copy that lacks acknowledged writes is promoted like any other copy.",
-                         {}),
-           law_of_time(
+          {schema_key("never", "The group waits for the newest copy.", {}),
+           schema_key("at_once",
+                      "A copy that lacks acknowledged writes is promoted like any other copy.", {}),
+           random_time(
                "after",
                "Time after which a copy that lacks acknowledged writes is promoted if no newer "
                "copy has returned."),
@@ -615,37 +644,37 @@ Policy primary_replica_policy() {
                       "nothing is lost that may come back; Patroni 3 allows 1 MiB "
                       "(maximum_lag_on_failover)"));
   keys.push_back(
-      word("promotion", {"takeover", "none"},
-           "Whether the member that takes over is promoted. `none`: it takes "
-           "writes without a promotion, and these are lost when the primary "
-           "serves again (a `backup` server of a load balancer).")
+      keyword("promotion", {"takeover", "none"},
+              "Whether the member that takes over is promoted. `none`: it takes "
+              "writes without a promotion, and these are lost when the primary "
+              "serves again (a `backup` server of a load balancer).")
           .by_default("takeover", "Patroni, Sentinel, Orchestrator: a failover promotes"));
   for (Parameter& key : shard_keys()) keys.push_back(std::move(key));
-  keys.push_back(word(
+  keys.push_back(keyword(
       "voters", {"primaries", "none"},
       "Members that must agree before a copy of a shard is promoted. primaries: more than half "
       "of the primaries of all shards; a primary that does not reach so many stops (Redis "
       "Cluster). none: each shard fails over by itself (Kafka's controller, Sentinel). "
       "Default: primaries with `detection: heartbeat` and three or more shards, each member "
       "in one of them, without `quorum`, `witness` or `fencing`; else none."));
-  keys.push_back(word("reads", {"primary", "any"}, "Members that answer reads.")
+  keys.push_back(keyword("reads", {"primary", "any"}, "Members that answer reads.")
                      .by_default("primary", "a client that reads what it wrote"));
   keys.push_back(quantity("max_staleness", Dimension::duration,
                           "Longest time for which a copy that lacks writes answers reads; with "
                           "`reads: any`. Default: no limit."));
   keys.push_back(backup_key());
   for (Parameter& p : role_keys()) keys.push_back(std::move(p));
-  policy.prepare = prepare_replicas;
-  policy.connect = connect_replicas;
-  policy.react = react_replicas;
-  policy.by_peers = [](const Settings&) { return true; };
-  policy.reads_apart = [](const Settings&, std::size_t) { return true; };
+  policy.prepare = prepare_primary_replica;
+  policy.add_network_conditions = add_replica_conditions;
+  policy.add_reactions = add_replica_reactions;
+  policy.has_peer_traffic = [](const Settings&) { return true; };
+  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
   policy.primaries_vote = primaries_vote;
-  policy.stores_data = policy.has_roles = policy.fed_by_streams = true;
-  policy.members_may_leave = policy.hands_over = true;
-  policy.loses_writes = [](const GroupFacts&) { return true; };
-  policy.check = check_primary_replica;
-  policy.structure = structure_of_primary_replica;
+  policy.stores_data = policy.has_roles = policy.uses_replication_streams = true;
+  policy.allows_maintenance = policy.needs_handover = true;
+  policy.can_lose_writes = [](const GroupFacts&) { return true; };
+  policy.validate = check_primary_replica;
+  policy.compute_structure = primary_replica_structure;
   return policy;
 }
 

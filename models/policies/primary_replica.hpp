@@ -1,15 +1,15 @@
-// The rules of groups with a primary, which stand in a file of their own.
+// Validation and cut-set structure of primary-replica groups; see primary_replica_rules.cpp.
 #pragma once
 
-#include "models/policies/rules.hpp"
+#include "models/policies/group_validator.hpp"
 
 namespace nines {
 
-void check_primary_replica(const Rules& rules);
-/// Whether a copy of a shard is promoted only with more than half of the primaries of all shards,
-/// which have so many members together.
+void check_primary_replica(const GroupValidator& validator);
+/// Returns true if promoting a shard's replica needs a majority of the primaries of all shards.
+/// `members` is the total of all shards.
 bool primaries_vote(const Settings& settings, std::size_t members);
 
-GroupStructure structure_of_primary_replica(const GroupFacts& group);
+GroupStructure primary_replica_structure(const GroupFacts& group);
 
 }  // namespace nines

@@ -1,358 +1,388 @@
-// What does not fit together in how copies get their writes, and what that means for the structure.
+// Validation of the replication settings of primary-replica groups, and their cut-set structure.
 #include <algorithm>
 #include <cmath>
 #include <map>
 
 #include <fmt/format.h>
 
+#include "models/policies/failover_policy.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/primary_replica.hpp"
-#include "models/policies/role_policy.hpp"
 
 namespace nines {
 namespace {
 
-/// What streams say, where the group says the rest.
-class Streams {
+/// Checks each member's replication stream, with the group's `replication` as fallback.
+class StreamValidator {
  public:
-  explicit Streams(const Rules& rules)
-      : rules_(rules), group_(rules.group()), by_(rules.settings().record("replication")) {}
+  explicit StreamValidator(const GroupValidator& validator)
+      : validator_(validator),
+        group_(validator.group()),
+        replication_(validator.settings().map("replication")) {}
 
   void check() {
     for (const MemberFacts& member : group_.members) {
-      if (member.stream != nullptr) check_pairs(*member.stream, mode_of(member.stream), true);
+      if (member.stream_settings != nullptr)
+        check_key_combinations(*member.stream_settings, mode_of(member.stream_settings), true);
     }
-    const bool periodic = any({"periodic"});
-    if (!any({"asynchronous"})) {
+    const bool any_periodic = any_stream_in_mode({"periodic"});
+    if (!any_stream_in_mode({"asynchronous"})) {
       for (const char* key : {"lag", "delay"}) {
-        rules_.no_effect(by_, key, "no stream is asynchronous");
+        validator_.report_no_effect(replication_, key, "no stream is asynchronous");
       }
     }
-    if (!periodic) {
+    if (!any_periodic) {
       for (const char* key : {"every", "ship"}) {
-        rules_.no_effect(
-            by_, key, "no stream is periodic",
-            by_.has("every") ? "write mode: periodic" : "write mode: periodic and every: 15min");
+        validator_.report_no_effect(replication_, key, "no stream is periodic",
+                                    replication_.has("every")
+                                        ? "write mode: periodic"
+                                        : "write mode: periodic and every: 15min");
       }
     }
-    if (!any({"synchronous", "semi_synchronous"})) {
+    if (!any_stream_in_mode({"synchronous", "semi_synchronous"})) {
       for (const char* key : {"acknowledged_by", "degrade_after"}) {
-        rules_.no_effect(by_, key, "no stream is synchronous", "write mode: synchronous");
+        validator_.report_no_effect(replication_, key, "no stream is synchronous",
+                                    "write mode: synchronous");
       }
     }
-    if (!by_.has("degrade_after")) {
-      rules_.no_effect(by_, "waits_for_hung", "'degrade_after' is not given",
-                       "write degrade_after: 5s");
+    if (!replication_.has("degrade_after")) {
+      validator_.report_no_effect(replication_, "waits_for_hung", "'degrade_after' is not given",
+                                  "write degrade_after: 5s");
     }
-    check_pairs(by_, mode_of(nullptr), false);
-    if (periodic) check_every();
+    check_key_combinations(replication_, mode_of(nullptr), false);
+    if (any_periodic) check_snapshot_interval();
     check_cascades();
     check_without_promotion();
     check_staleness();
-    check_counts();
-    check_carried();
-    rules_.resync_is_whole(by_);
+    check_replica_counts();
+    check_bandwidth();
+    validator_.check_resync_keys(replication_);
   }
 
  private:
-  bool any(const std::vector<std::string>& modes) const {
+  bool any_stream_in_mode(const std::vector<std::string>& modes) const {
     return std::ranges::any_of(group_.members, [&](const MemberFacts& m) {
-      return std::ranges::count(modes, mode_of(m.stream)) > 0;
+      return std::ranges::count(modes, mode_of(m.stream_settings)) > 0;
     });
   }
   const std::string& mode_of(const Settings* stream) const {
-    return of(stream, "mode").text("mode");
+    return section_with(stream, "mode").text("mode");
   }
-  const Settings& of(const Settings* stream, const char* key) const {
-    return stream != nullptr && stream->has(key) ? *stream : by_;
+  const Settings& section_with(const Settings* stream, const char* key) const {
+    return stream != nullptr && stream->has(key) ? *stream : replication_;
   }
 
-  void check_pairs(const Settings& s, const std::string& mode, bool of_stream) {
-    const auto only_with = [&](const char* needed, std::initializer_list<const char*> keys) {
-      if (!of_stream || mode == needed) return;
+  void check_key_combinations(const Settings& s, const std::string& mode, bool is_stream) {
+    const auto require_mode = [&](const char* required_mode,
+                                  std::initializer_list<const char*> keys) {
+      if (!is_stream || mode == required_mode) return;
       for (const char* key : keys) {
-        rules_.no_effect(s, key, fmt::format("the stream is {}", mode));
+        validator_.report_no_effect(s, key, fmt::format("the stream is {}", mode));
       }
     };
-    only_with("asynchronous", {"lag", "delay"});
-    only_with("periodic", {"every", "ship"});
-    const bool sized = s.has("write_size") || by_.has("write_size");
-    if (s.has("bandwidth") && !sized && !s.has_refused("write_size")) {
-      rules_.tell(s.at("bandwidth"), "'bandwidth' needs 'write_size'", "write write_size: 2kB");
+    require_mode("asynchronous", {"lag", "delay"});
+    require_mode("periodic", {"every", "ship"});
+    const bool has_write_size = s.has("write_size") || replication_.has("write_size");
+    if (s.has("bandwidth") && !has_write_size && !s.is_invalid("write_size")) {
+      validator_.report(s.at("bandwidth"), "'bandwidth' needs 'write_size'",
+                        "write write_size: 2kB");
     }
-    const bool limited =
-        s.has("bandwidth") ||
-        (of_stream ? by_.has("bandwidth") : s.has_refused("bandwidth") || some_has("bandwidth"));
-    if (s.has("write_size") && !limited) {
-      rules_.no_effect(s, "write_size", "no stream has a bandwidth", "write bandwidth: 1Gbit/s");
+    const bool has_bandwidth = s.has("bandwidth") || (is_stream ? replication_.has("bandwidth")
+                                                                : s.is_invalid("bandwidth") ||
+                                                                      any_stream_has("bandwidth"));
+    if (s.has("write_size") && !has_bandwidth) {
+      validator_.report_no_effect(s, "write_size", "no stream has a bandwidth",
+                                  "write bandwidth: 1Gbit/s");
     }
     if (mode == "periodic") {
-      rules_.no_effect(s, "bandwidth", "a snapshot takes as long as 'ship' says");
+      validator_.report_no_effect(s, "bandwidth", "a snapshot takes as long as 'ship' says");
     }
   }
-  bool some_has(const char* key) const {
+  bool any_stream_has(const char* key) const {
     return std::ranges::any_of(group_.members, [&](const MemberFacts& m) {
-      return m.stream != nullptr && m.stream->has(key);
+      return m.stream_settings != nullptr && m.stream_settings->has(key);
     });
   }
 
-  /// Where the group says how its members get their writes.
-  static std::string hint_of_asynchronous(const MemberFacts& member) {
-    const bool own = member.stream != nullptr && member.stream->has("mode");
-    return own ? "" : "write replication: {mode: asynchronous}";
+  /// Returns a hint to change the group's mode, or "" if the member's stream sets its own.
+  static std::string asynchronous_hint(const MemberFacts& member) {
+    const bool has_own_mode =
+        member.stream_settings != nullptr && member.stream_settings->has("mode");
+    return has_own_mode ? "" : "write replication: {mode: asynchronous}";
   }
 
-  /// Who takes over without being promoted waits for nobody.
+  /// With `promotion: none`, rejects synchronous streams and keys that only affect a promotion.
   void check_without_promotion() {
-    const Settings& s = rules_.settings();
+    const Settings& s = validator_.settings();
     if (!s.has("promotion") || s.text("promotion") != "none") return;
     for (const char* key : {"replay", "empty_primary"}) {
-      rules_.no_effect(by_, key, "no member is promoted");
+      validator_.report_no_effect(replication_, key, "no member is promoted");
     }
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream);
-      if (member.stream != nullptr) {
-        rules_.no_effect(*member.stream, "replay", "no member is promoted");
+      const std::string& mode = mode_of(member.stream_settings);
+      if (member.stream_settings != nullptr) {
+        validator_.report_no_effect(*member.stream_settings, "replay", "no member is promoted");
       }
       if (mode != "synchronous" && mode != "semi_synchronous") continue;
-      rules_.tell(s.at("promotion"),
-                  fmt::format("'promotion: none' with a {} stream is not supported yet", mode),
-                  hint_of_asynchronous(member));
+      validator_.report(
+          s.at("promotion"),
+          fmt::format("'promotion: none' with a {} stream is not supported yet", mode),
+          asynchronous_hint(member));
       return;
     }
   }
 
-  /// A bound on how far behind a copy may be that answers reads.
+  /// Checks that `max_staleness` exceeds the mean lag of every stream, and that none is periodic.
   void check_staleness() {
-    const Settings& s = rules_.settings();
+    const Settings& s = validator_.settings();
     if (!s.has("max_staleness")) return;
-    const double most_s = s.number("max_staleness");
+    const double max_staleness_s = s.number("max_staleness");
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream);
+      const std::string& mode = mode_of(member.stream_settings);
       if (mode == "periodic") {
-        rules_.tell(s.at("max_staleness"), "'max_staleness' with snapshots is not supported yet",
-                    hint_of_asynchronous(member));
+        validator_.report(s.at("max_staleness"),
+                          "'max_staleness' with snapshots is not supported yet",
+                          asynchronous_hint(member));
         return;
       }
-      const Settings& lag = of(member.stream, "lag");
-      if (mode != "asynchronous" || !lag.has("lag") || lag.law("lag")->mean() < most_s) continue;
-      rules_.tell(s.at("max_staleness").place,
-                  fmt::format("'max_staleness' is no longer than the lag of a stream, {:.10g}s on "
-                              "average; expected more",
-                              lag.law("lag")->mean()));
+      const Settings& lag = section_with(member.stream_settings, "lag");
+      if (mode != "asynchronous" || !lag.has("lag") ||
+          lag.distribution("lag")->mean() < max_staleness_s)
+        continue;
+      validator_.report(
+          s.at("max_staleness").span,
+          fmt::format("'max_staleness' is no longer than the lag of a stream, {:.10g}s on "
+                      "average; expected more",
+                      lag.distribution("lag")->mean()));
       return;
     }
   }
 
-  /// A copy may get its writes from another one.
+  /// Checks that each stream's `from` names another member, and that the streams form no cycle.
   void check_cascades() {
-    const std::vector<MemberFacts>& all = group_.members;
-    std::map<std::size_t, std::size_t> from;
-    for (std::size_t m = 0; m < all.size(); ++m) {
-      if (!all[m].fed_from) continue;
-      const NamedAt& name = all[m].stream->name("from");
-      const auto at = std::ranges::find_if(all, [&](const MemberFacts& member) {
+    const std::vector<MemberFacts>& members = group_.members;
+    std::map<std::size_t, std::size_t> upstream_of;
+    for (std::size_t m = 0; m < members.size(); ++m) {
+      if (!members[m].is_cascaded) continue;
+      const LocatedName& name = members[m].stream_settings->name("from");
+      const auto found = std::ranges::find_if(members, [&](const MemberFacts& member) {
         return !member.is_group() && member.name == name.name;
       });
-      if (at == all.end()) {
-        rules_.tell(name.place,
-                    fmt::format("'{}' is no member of group '{}'", name.name, group_.name));
+      if (found == members.end()) {
+        validator_.report(name.span,
+                          fmt::format("'{}' is no member of group '{}'", name.name, group_.name));
         continue;
       }
-      const auto source = static_cast<std::size_t>(at - all.begin());
+      const auto source = static_cast<std::size_t>(found - members.begin());
       if (source == m) {
-        rules_.tell(name.place, fmt::format("'{}' cannot copy itself", name.name));
+        validator_.report(name.span, fmt::format("'{}' cannot copy itself", name.name));
         continue;
       }
-      may_be_chained(name, {{"this stream", all[m].stream}, {"the stream to it", at->stream}});
-      from[m] = source;
+      check_cascade_streams(name, {{"this stream", members[m].stream_settings},
+                                   {"the stream to it", found->stream_settings}});
+      upstream_of[m] = source;
     }
-    for (const auto& [m, source] : from) {
-      std::size_t at = source;
-      for (std::size_t step = 0; step < all.size() && from.count(at) != 0; ++step) at = from[at];
-      if (from.count(at) == 0) continue;
-      rules_.tell(all[m].stream->at("from").place, "these streams run in a circle",
-                  fmt::format("write {}; it is the primary at first", all.front().name));
+    for (const auto& [m, source] : upstream_of) {
+      std::size_t current = source;
+      for (std::size_t step = 0; step < members.size() && upstream_of.count(current) != 0; ++step)
+        current = upstream_of[current];
+      if (upstream_of.count(current) == 0) continue;
+      validator_.report(members[m].stream_settings->at("from").span,
+                        "these streams run in a circle",
+                        fmt::format("write {}; it is the primary at first", members.front().name));
       return;
     }
   }
-  void may_be_chained(const NamedAt& from,
-                      const std::vector<std::pair<const char*, const Settings*>>& streams) {
-    for (const auto& [who, stream] : streams) {
+  void check_cascade_streams(const LocatedName& from,
+                             const std::vector<std::pair<const char*, const Settings*>>& streams) {
+    for (const auto& [label, stream] : streams) {
       if (mode_of(stream) != "asynchronous") {
-        rules_.tell(
-            from.place,
-            fmt::format("{} is {}; copies that feed copies are asynchronous", who, mode_of(stream)),
+        validator_.report(
+            from.span,
+            fmt::format("{} is {}; copies that feed copies are asynchronous", label,
+                        mode_of(stream)),
             stream != nullptr && stream->has("mode")
                 ? ""
                 : fmt::format("write replication: {{mode: asynchronous}} in group '{}'",
                               group_.name));
         return;
       }
-      if (!of(stream, "bandwidth").has("bandwidth")) continue;
-      rules_.tell(from.place, fmt::format("{} has a 'bandwidth': backlogs along several streams "
-                                          "are not supported yet",
-                                          who));
+      if (!section_with(stream, "bandwidth").has("bandwidth")) continue;
+      validator_.report(from.span,
+                        fmt::format("{} has a 'bandwidth': backlogs along several streams "
+                                    "are not supported yet",
+                                    label));
       return;
     }
   }
 
-  void check_every() {
+  void check_snapshot_interval() {
     for (const MemberFacts& member : group_.members) {
-      if (mode_of(member.stream) != "periodic") continue;
-      const Settings& s = of(member.stream, "every");
+      if (mode_of(member.stream_settings) != "periodic") continue;
+      const Settings& s = section_with(member.stream_settings, "every");
       if (s.has("every")) {
-        const double mean_s = s.law("every")->mean();
+        const double mean_s = s.distribution("every")->mean();
         if (mean_s > 0 && std::isfinite(mean_s)) continue;
-        rules_.tell(s.at("every").place, "'every' must be longer than nothing, and come");
-      } else if (!s.has_refused("every")) {
-        rules_.tell(of(member.stream, "mode").at("mode"),
-                    "'mode: periodic' needs 'every': from one snapshot to the next",
-                    "write every: 15min");
+        validator_.report(s.at("every").span, "'every' must be longer than nothing, and come");
+      } else if (!s.is_invalid("every")) {
+        validator_.report(section_with(member.stream_settings, "mode").at("mode"),
+                          "'mode: periodic' needs 'every': from one snapshot to the next",
+                          "write every: 15min");
       }
       return;
     }
   }
 
-  /// No more copies can be asked for than there are.
-  void check_counts() {
+  /// Checks that `acknowledged_by` and `min_replicas` do not exceed the number of replicas.
+  void check_replica_counts() {
     const auto synchronous = std::ranges::count_if(group_.members, [&](const MemberFacts& m) {
-      return mode_of(m.stream) == "synchronous" || mode_of(m.stream) == "semi_synchronous";
+      return mode_of(m.stream_settings) == "synchronous" ||
+             mode_of(m.stream_settings) == "semi_synchronous";
     });
-    // One of them may be the primary.
-    const std::ptrdiff_t others = std::ssize(group_.members) - 1;
-    const std::ptrdiff_t waited_for = std::min<std::ptrdiff_t>(synchronous, others);
-    const auto copies = [](std::ptrdiff_t n) { return n == 1 ? "copy" : "copies"; };
-    if (by_.has("acknowledged_by") && synchronous > 0 &&
-        by_.number("acknowledged_by") > static_cast<double>(waited_for)) {
-      rules_.tell(by_.at("acknowledged_by").place,
-                  fmt::format("'acknowledged_by' is {}; there {} {} synchronous {} beside the "
-                              "primary",
-                              by_.number("acknowledged_by"), waited_for == 1 ? "is" : "are",
-                              waited_for, copies(waited_for)));
+    // One of the synchronous members may be the primary.
+    const std::ptrdiff_t replicas = std::ssize(group_.members) - 1;
+    const std::ptrdiff_t max_acks = std::min<std::ptrdiff_t>(synchronous, replicas);
+    const auto copy_noun = [](std::ptrdiff_t n) { return n == 1 ? "copy" : "copies"; };
+    if (replication_.has("acknowledged_by") && synchronous > 0 &&
+        replication_.number("acknowledged_by") > static_cast<double>(max_acks)) {
+      validator_.report(
+          replication_.at("acknowledged_by").span,
+          fmt::format("'acknowledged_by' is {}; there {} {} synchronous {} beside the "
+                      "primary",
+                      replication_.number("acknowledged_by"), max_acks == 1 ? "is" : "are",
+                      max_acks, copy_noun(max_acks)));
     }
-    if (!by_.has("min_replicas")) {
-      rules_.no_effect(by_, "max_lag", "'min_replicas' is not given", "write min_replicas: 1");
-    } else if (by_.number("min_replicas") > static_cast<double>(others)) {
-      rules_.tell(by_.at("min_replicas").place,
-                  fmt::format("'min_replicas' is {}; group '{}' has {} {} beside the primary",
-                              by_.number("min_replicas"), group_.name, others, copies(others)));
+    if (!replication_.has("min_replicas")) {
+      validator_.report_no_effect(replication_, "max_lag", "'min_replicas' is not given",
+                                  "write min_replicas: 1");
+    } else if (replication_.number("min_replicas") > static_cast<double>(replicas)) {
+      validator_.report(replication_.at("min_replicas").span,
+                        fmt::format("'min_replicas' is {}; group '{}' has {} {} beside the primary",
+                                    replication_.number("min_replicas"), group_.name, replicas,
+                                    copy_noun(replicas)));
     }
   }
 
-  /// A synchronous stream carries all that is acknowledged.
-  void check_carried() {
-    double most_per_s = 0.0;
-    for (const PassingFacts& passing : group_.passing) {
-      double peak = 1.0;
-      for (const Entry& level : *passing.profile) {
-        peak = std::max(peak, level.settings.number_or("load", 1.0));
+  /// Checks that every synchronous stream has the bandwidth for the peak write rate.
+  void check_bandwidth() {
+    double peak_writes_per_s = 0.0;
+    for (const TrafficFacts& traffic : group_.traffic) {
+      double peak_load = 1.0;
+      for (const TableEntry& level : *traffic.load_profile) {
+        peak_load = std::max(peak_load, level.settings.number_or("load", 1.0));
       }
-      if (passing.writes) most_per_s += peak * passing.offered_per_s;
+      if (traffic.has_writes) peak_writes_per_s += peak_load * traffic.offered_per_s;
     }
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream);
-      const Settings& s = of(member.stream, "bandwidth");
+      const std::string& mode = mode_of(member.stream_settings);
+      const Settings& s = section_with(member.stream_settings, "bandwidth");
       if (mode == "asynchronous" || mode == "periodic" || !s.has("bandwidth")) continue;
-      const double size = of(member.stream, "write_size").number_or("write_size", 0.0);
-      if (s.number("bandwidth") >= most_per_s * size) continue;
-      rules_.tell(s.at("bandwidth"),
-                  fmt::format("a {} stream carries less than the {:.10g}/s writes that are "
-                              "offered; how it slows them down is not supported yet",
-                              mode, most_per_s));
+      const double write_size =
+          section_with(member.stream_settings, "write_size").number_or("write_size", 0.0);
+      if (s.number("bandwidth") >= peak_writes_per_s * write_size) continue;
+      validator_.report(s.at("bandwidth"),
+                        fmt::format("a {} stream carries less than the {:.10g}/s writes that are "
+                                    "offered; how it slows them down is not supported yet",
+                                    mode, peak_writes_per_s));
       return;
     }
   }
 
-  const Rules& rules_;
+  const GroupValidator& validator_;
   const GroupFacts& group_;
-  const Settings& by_;
+  const Settings& replication_;
 };
 
-/// Whoever takes over takes writes without a promotion, as a backup of a balancer does.
-void none_is_promoted(const Rules& rules, const std::string& detection) {
-  const Settings& s = rules.settings();
-  rules.no_effect("stale_promotion", "no member is promoted");
-  rules.no_effect("max_staleness", "with 'promotion: none' whoever takes over answers as it is");
-  if (!s.given("failback") && !s.has_refused("failback")) {
-    rules.tell(s.at("promotion"),
-               "'promotion: none' has no 'failback'; expected automatic or manual, so that the "
-               "primary is used again",
-               "write failback: automatic, as load balancers do");
+/// Checks a group whose standby takes writes unpromoted, like a load balancer's backup server.
+void check_promotion_none(const GroupValidator& validator, const std::string& detection) {
+  const Settings& s = validator.settings();
+  validator.report_no_effect("stale_promotion", "no member is promoted");
+  validator.report_no_effect("max_staleness",
+                             "with 'promotion: none' whoever takes over answers as it is");
+  if (!s.is_explicit("failback") && !s.is_invalid("failback")) {
+    validator.report(
+        s.at("promotion"),
+        "'promotion: none' has no 'failback'; expected automatic or manual, so that the "
+        "primary is used again",
+        "write failback: automatic, as load balancers do");
   }
   if (detection == "heartbeat") {
-    rules.tell(s.at("detection"),
-               "with 'promotion: none' the senders of requests choose the server; expected "
-               "health_check, delay or perfect");
+    validator.report(s.at("detection"),
+                     "with 'promotion: none' the senders of requests choose the server; expected "
+                     "health_check, delay or perfect");
     return;
   }
   for (const char* key : {"fencing", "quorum", "witness"}) {
-    if (!s.given(key)) continue;
-    rules.no_effect(key, "no member is promoted", "write promotion: takeover");
-    break;  // one is enough
+    if (!s.is_explicit(key)) continue;
+    validator.report_no_effect(key, "no member is promoted", "write promotion: takeover");
+    break;  // one error is enough
   }
 }
 
-const Settings& stream_setting(const GroupFacts& group, const MemberFacts& member,
+const Settings& stream_section(const GroupFacts& group, const MemberFacts& member,
                                const char* key) {
-  const bool is_own = member.stream != nullptr && member.stream->has(key);
-  return is_own ? *member.stream : group.settings->record("replication");
+  const bool is_own = member.stream_settings != nullptr && member.stream_settings->has(key);
+  return is_own ? *member.stream_settings : group.settings->map("replication");
 }
 
 const std::string& stream_mode(const GroupFacts& group, const MemberFacts& member) {
-  return stream_setting(group, member, "mode").text("mode");
+  return stream_section(group, member, "mode").text("mode");
 }
 
-/// Counts only the synchronous replicas if the primary waits for them without a timeout. Returns
-/// false if it does not.
+/// If the primary waits for synchronous replicas without a timeout, counts only those towards
+/// `min_healthy` and returns true.
 bool count_synchronous_replicas(const GroupFacts& group, GroupStructure& structure) {
-  const Settings& by = group.settings->record("replication");
-  if (by.has("degrade_after") || stream_mode(group, group.members.front()) != "synchronous")
+  const Settings& replication = group.settings->map("replication");
+  if (replication.has("degrade_after") ||
+      stream_mode(group, group.members.front()) != "synchronous")
     return false;
   for (const MemberFacts& member : group.members)
-    structure.counts.push_back(stream_mode(group, member) == "synchronous" ? 1 : 0);
-  const auto others = static_cast<double>(std::ranges::count(structure.counts, 1) - 1);
-  structure.need =
-      1 + static_cast<std::size_t>(std::min(others, by.number_or("acknowledged_by", others)));
-  return structure.need > 1;
+    structure.counts_for_writes.push_back(stream_mode(group, member) == "synchronous" ? 1 : 0);
+  const auto replicas = static_cast<double>(std::ranges::count(structure.counts_for_writes, 1) - 1);
+  structure.min_healthy = 1 + static_cast<std::size_t>(std::min(
+                                  replicas, replication.number_or("acknowledged_by", replicas)));
+  return structure.min_healthy > 1;
 }
 
-/// Leaves out the replicas that `stale_promotion: never` keeps from being promoted.
+/// Excludes the replicas that `stale_promotion: never` keeps from being promoted.
 void count_promotable_replicas(const GroupFacts& group, GroupStructure& structure) {
   const Settings& s = *group.settings;
-  structure.counts.clear();
+  structure.counts_for_writes.clear();
   const bool has_synchronous = std::ranges::any_of(group.members, [&](const MemberFacts& member) {
     return stream_mode(group, member) == "synchronous" ||
            stream_mode(group, member) == "semi_synchronous";
   });
-  if (s.chosen("stale_promotion") != "never" || !(has_synchronous || s.given("stale_promotion")))
+  if (s.chosen_key("stale_promotion") != "never" ||
+      !(has_synchronous || s.is_explicit("stale_promotion")))
     return;
   for (const MemberFacts& member : group.members) {
     const std::string& mode = stream_mode(group, member);
-    const bool lags = mode == "periodic" ||
-                      (mode == "asynchronous" &&
-                       (stream_setting(group, member, "lag").law("lag")->mean() > 0 ||
-                        stream_setting(group, member, "delay").number_or("delay", 0.0) > 0));
-    structure.counts.push_back(lags && &member != group.members.data() ? 0 : 1);
+    const bool has_lag = mode == "periodic" ||
+                         (mode == "asynchronous" &&
+                          (stream_section(group, member, "lag").distribution("lag")->mean() > 0 ||
+                           stream_section(group, member, "delay").number_or("delay", 0.0) > 0));
+    structure.counts_for_writes.push_back(has_lag && &member != group.members.data() ? 0 : 1);
   }
 }
 
-/// What only shards have that watch one another.
-void voters_fit(const Rules& rules, const std::string& detection) {
-  const Settings& s = rules.settings();
+/// Checks `voters`, which needs three or more shards and heartbeat detection.
+void check_voters(const GroupValidator& validator, const std::string& detection) {
+  const Settings& s = validator.settings();
   if (!s.has("shards")) {
-    rules.no_effect("voters", "there are no 'shards'");
+    validator.report_no_effect("voters", "there are no 'shards'");
   } else if (s.has("voters") && s.text("voters") == "primaries") {
     if (s.number("shards") < 3) {
-      rules.tell(s.at("voters"),
-                 "one of two primaries is no majority, so that no copy is ever promoted; expected "
-                 "three or more 'shards'");
+      validator.report(
+          s.at("voters"),
+          "one of two primaries is no majority, so that no copy is ever promoted; expected "
+          "three or more 'shards'");
     }
     if (!detection.empty() && detection != "heartbeat") {
-      rules.no_effect("voters", fmt::format("detection is {}; it goes with heartbeat", detection));
+      validator.report_no_effect("voters",
+                                 fmt::format("detection is {}; it goes with heartbeat", detection));
     }
     for (const char* key : {"quorum", "witness"}) {
-      rules.no_effect(key, "the primaries of all shards vote", "write voters: none");
+      validator.report_no_effect(key, "the primaries of all shards vote", "write voters: none");
     }
   }
 }
@@ -362,52 +392,56 @@ void voters_fit(const Rules& rules, const std::string& detection) {
 bool primaries_vote(const Settings& s, std::size_t members) {
   if (!s.has("shards") || !s.has("detection")) return false;
   if (s.has("voters")) return s.text("voters") == "primaries";
-  const bool others_decide = s.truth("quorum") || s.truth("fencing") || s.has("witness");
+  const bool has_other_arbiter = s.boolean("quorum") || s.boolean("fencing") || s.has("witness");
   const double shards = s.number("shards");
-  return s.chosen("detection") == "heartbeat" && !others_decide && shards >= 3 &&
+  return s.chosen_key("detection") == "heartbeat" && !has_other_arbiter && shards >= 3 &&
          shards * s.number_or("copies", static_cast<double>(members)) ==
              static_cast<double>(members);
 }
 
-void check_primary_replica(const Rules& rules) {
-  const Settings& s = rules.settings();
-  check_roles(rules);
-  if (!rules.of_copies()) return;
-  if (s.has("replication") && !s.record("replication").has_refused("mode")) {
-    Streams(rules).check();
+void check_primary_replica(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  check_role_keys(validator);
+  if (!validator.require_replicas()) return;
+  if (s.has("replication") && !s.map("replication").is_invalid("mode")) {
+    StreamValidator(validator).check();
   }
-  const std::string detection = s.has("detection") ? s.chosen("detection") : "";
-  if (s.has("promotion") && s.text("promotion") == "none") none_is_promoted(rules, detection);
-  voters_fit(rules, detection);
+  const std::string detection = s.has("detection") ? s.chosen_key("detection") : "";
+  if (s.has("promotion") && s.text("promotion") == "none")
+    check_promotion_none(validator, detection);
+  check_voters(validator, detection);
   if (s.has("reads") && s.text("reads") != "any") {
-    rules.no_effect("max_staleness", "reads go to the primary", "write reads: any");
+    validator.report_no_effect("max_staleness", "reads go to the primary", "write reads: any");
   }
-  if (!rules.group().data_may_go()) {
-    const char* const why = "no failure of a member destroys its data";
-    const std::string hint = hint_of_lost_data(rules.group());
-    rules.no_effect("backup", why, hint);
-    if (s.has("replication")) rules.no_effect(s.record("replication"), "empty_primary", why, hint);
+  if (!validator.group().can_lose_data()) {
+    const char* const reason = "no failure of a member destroys its data";
+    const std::string hint = destroys_data_hint(validator.group());
+    validator.report_no_effect("backup", reason, hint);
+    if (s.has("replication"))
+      validator.report_no_effect(s.map("replication"), "empty_primary", reason, hint);
   }
   if (detection == "vrrp") {
-    rules.tell(s.at("detection"),
-               "'vrrp' cannot choose the copy to promote; expected heartbeat, health_check, delay "
-               "or perfect");
+    validator.report(
+        s.at("detection"),
+        "'vrrp' cannot choose the copy to promote; expected heartbeat, health_check, delay "
+        "or perfect");
   }
 }
 
-GroupStructure structure_of_primary_replica(const GroupFacts& group) {
-  GroupStructure found = structure_of_roles(group);
-  const Settings& by = group.settings->record("replication");
-  if (!count_synchronous_replicas(group, found) && !by.has("min_replicas"))
-    count_promotable_replicas(group, found);
-  const auto with_followers = 1 + static_cast<std::size_t>(by.number_or("min_replicas", 0.0));
-  if (with_followers > found.need) {
-    found.need = with_followers;
-    found.counts.clear();
+GroupStructure primary_replica_structure(const GroupFacts& group) {
+  GroupStructure structure = failover_structure(group);
+  const Settings& replication = group.settings->map("replication");
+  if (!count_synchronous_replicas(group, structure) && !replication.has("min_replicas"))
+    count_promotable_replicas(group, structure);
+  const auto with_min_replicas =
+      1 + static_cast<std::size_t>(replication.number_or("min_replicas", 0.0));
+  if (with_min_replicas > structure.min_healthy) {
+    structure.min_healthy = with_min_replicas;
+    structure.counts_for_writes.clear();
   }
-  found.is_counted_by_member = found.need > 1;
-  found.takes_time.emplace_back("a replica that returns must catch up");
-  return found;
+  structure.member_must_reach_peers = structure.min_healthy > 1;
+  structure.timing_effects.emplace_back("a replica that returns must catch up");
+  return structure;
 }
 
 }  // namespace nines

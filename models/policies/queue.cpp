@@ -1,5 +1,5 @@
-// A queue: writes are acknowledged when they are in it, and go on to what is behind it when that
-// takes them. So what is behind may be down for a while; and what waits is lost with the queue.
+// Queue policy: a write is acknowledged once it is queued, and forwarded when the downstream groups
+// accept it. They may thus be down for a while, but the backlog is lost with the queue's data.
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -8,121 +8,127 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/profile.hpp"
-#include "models/mechanisms/writes.hpp"
+#include "models/mechanisms/write_rate.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
 
 namespace nines {
 namespace {
 
-/// A queue that has been full takes writes again when this share of its size is free, so that it
-/// does not go from full to free and back with each write.
-constexpr double kFreedShare = 0.01;
+/// A full queue accepts writes again once this share of its capacity is free. The hysteresis keeps
+/// it from flapping with every write.
+constexpr double kResumeFreeShare = 0.01;
 
-/// Fills with what is acknowledged and drains into what is behind.
+/// Tracks the backlog, which grows with acknowledged writes and drains into the downstream groups.
 ///
-/// All members that are usable have what waits; who was away while something waited lacks it until
-/// it meets one who has it, or nothing waits any more. With the data of the last who has it all
-/// that waits is lost.
+/// Every usable member holds the backlog. A member that was down is missing it until it syncs with
+/// a holder or the queue empties. The backlog is lost when its last holder's data is destroyed.
 class WriteQueue final : public Reaction {
  public:
   struct Member {
     SignalId usable{};
-    CellId has{};                    ///< all that waits
-    std::vector<ModeId> destroying;  ///< modes that destroy what it has
+    CellId has_backlog{};                 ///< the member holds every queued write
+    std::vector<ModeId> data_loss_modes;  ///< failure modes that destroy the member's data
   };
   struct Plan {
     std::vector<Member> members;
-    std::vector<CompiledWrites> takes;
-    std::vector<CompiledWrites> behind;
-    FluidId waiting{};
-    double size = 0.0;
-    double drains_per_s = 0.0;  ///< while all that is offered behind it is served; else what is
-    CellId room{};              ///< 0 while it is full
-    TimerId full{}, freed{};
-    /// With several members: 1 while nothing waits, and when that begins.
-    CellId empty = kNone<CellId>;
-    TimerId emptied = kNone<TimerId>;
-    MeasureId lost = kNone<MeasureId>;
+    std::vector<WriteSource> incoming_writes;
+    std::vector<WriteSource> outgoing_writes;
+    FluidId backlog{};
+    double capacity = 0.0;
+    /// Drain rate while the consumers serve all offered writes; otherwise their actual rate
+    /// applies.
+    double drain_per_s = 0.0;
+    CellId has_space{};  ///< 0 while the queue is full
+    TimerId full_timer{}, resume_timer{};
+    /// 1 while the backlog is 0; kNone if the queue has only one member.
+    CellId is_empty = kNone<CellId>;
+    TimerId empty_timer = kNone<TimerId>;
+    MeasureId lost_writes = kNone<MeasureId>;
   };
   explicit WriteQueue(Plan plan) : plan_(std::move(plan)) {}
 
-  void wake(Context& c, Wake why) const override {
-    note_destroyed(c);
-    const double in = written_per_s(c, plan_.takes);
-    share(c);
-    if (std::isfinite(plan_.size)) {
-      if (why.is(plan_.full)) c.set(plan_.room, 0);
-      if (why.is(plan_.freed)) c.set(plan_.room, 1);
+  void wake(Context& context, Wake why) const override {
+    apply_data_loss(context);
+    const double in_per_s = acknowledged_per_s(context, plan_.incoming_writes);
+    replicate_backlog(context);
+    if (std::isfinite(plan_.capacity)) {
+      if (why.is(plan_.full_timer)) context.set(plan_.has_space, 0);
+      if (why.is(plan_.resume_timer)) context.set(plan_.has_space, 1);
     }
-    const bool all = all_served(c, plan_.behind);
-    const double out = all ? plan_.drains_per_s : written_per_s(c, plan_.behind);
-    if (c.inflow(plan_.waiting) != in - out) c.flow(plan_.waiting, in - out);
-    empty_or_not(c, why, in - out);
-    if (!std::isfinite(plan_.size)) return;
-    const bool room = c.cell(plan_.room) != 0;
-    const TimerId next = room ? plan_.full : plan_.freed;
-    const double level = room ? plan_.size : plan_.size * (1.0 - kFreedShare);
-    if (!c.pending(next)) c.when(plan_.waiting, level, next);
+    const bool consumers_keep_up = all_writes_served(context, plan_.outgoing_writes);
+    const double out_per_s =
+        consumers_keep_up ? plan_.drain_per_s : acknowledged_per_s(context, plan_.outgoing_writes);
+    if (context.inflow_per_s(plan_.backlog) != in_per_s - out_per_s)
+      context.set_flow(plan_.backlog, in_per_s - out_per_s);
+    update_empty(context, why, in_per_s - out_per_s);
+    if (!std::isfinite(plan_.capacity)) return;
+    const bool has_space = context.cell(plan_.has_space) != 0;
+    const TimerId next_timer = has_space ? plan_.full_timer : plan_.resume_timer;
+    const double level = has_space ? plan_.capacity : plan_.capacity * (1.0 - kResumeFreeShare);
+    if (!context.is_pending(next_timer)) context.start_at_level(plan_.backlog, level, next_timer);
   }
 
-  void declare(RandomSources& sources) const override {
-    // The queue fills while the groups behind it are down: their repairs and failovers are the
-    // sources.
+  void declare_randomness(RandomSources& sources) const override {
+    // The queue fills while the downstream groups are down, so the randomness is in their repairs
+    // and failovers.
     sources.is_deterministic = true;
   }
 
  private:
-  void note_destroyed(Context& c) const {
-    bool any = false;
-    bool left = false;
+  void apply_data_loss(Context& context) const {
+    bool holder_wiped = false;
+    bool holder_remains = false;
     for (const Member& member : plan_.members) {
-      const bool destroyed = std::any_of(member.destroying.begin(), member.destroying.end(),
-                                         [&](ModeId mode) { return c.failed(mode); });
-      any = any || (destroyed && c.cell(member.has) != 0);
-      if (destroyed) c.set(member.has, 0);
-      left = left || c.cell(member.has) != 0;
+      const bool destroyed =
+          std::any_of(member.data_loss_modes.begin(), member.data_loss_modes.end(),
+                      [&](ModeId mode) { return context.has_failed(mode); });
+      holder_wiped = holder_wiped || (destroyed && context.cell(member.has_backlog) != 0);
+      if (destroyed) context.set(member.has_backlog, 0);
+      holder_remains = holder_remains || context.cell(member.has_backlog) != 0;
     }
-    if (!any || left) return;
-    c.earn(plan_.lost, {1.0, kNone<LawId>, plan_.waiting});
-    c.level(plan_.waiting, 0.0);
-    if (std::isfinite(plan_.size)) {
-      c.cancel(plan_.full);  // it may be full at this very moment
-      c.cancel(plan_.freed);
-      c.set(plan_.room, 1);
+    if (!holder_wiped || holder_remains) return;
+    context.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.backlog});
+    context.set_level(plan_.backlog, 0.0);
+    if (std::isfinite(plan_.capacity)) {
+      context.cancel(plan_.full_timer);  // the timer may be due at this very instant
+      context.cancel(plan_.resume_timer);
+      context.set(plan_.has_space, 1);
     }
-    if (plan_.empty != kNone<CellId>) {
-      c.cancel(plan_.emptied);
-      c.set(plan_.empty, 1);
+    if (plan_.is_empty != kNone<CellId>) {
+      context.cancel(plan_.empty_timer);
+      context.set(plan_.is_empty, 1);
     }
-    for (const Member& member : plan_.members) c.set(member.has, 1);  // of nothing
+    // Every member holds the now empty backlog.
+    for (const Member& member : plan_.members) context.set(member.has_backlog, 1);
   }
-  /// Of nothing all have all.
-  void empty_or_not(Context& c, Wake why, double grows_per_s) const {
-    if (plan_.empty == kNone<CellId>) return;
-    if (why.is(plan_.emptied)) c.set(plan_.empty, 1);
-    if (grows_per_s > 0) {
-      c.set(plan_.empty, 0);
-    } else if (c.cell(plan_.empty) == 0 && !c.pending(plan_.emptied)) {
-      c.when(plan_.waiting, 0.0, plan_.emptied);
+  /// Updates `is_empty`. While the queue is empty, every member counts as holding the backlog.
+  void update_empty(Context& context, Wake why, double growth_per_s) const {
+    if (plan_.is_empty == kNone<CellId>) return;
+    if (why.is(plan_.empty_timer)) context.set(plan_.is_empty, 1);
+    if (growth_per_s > 0) {
+      context.set(plan_.is_empty, 0);
+    } else if (context.cell(plan_.is_empty) == 0 && !context.is_pending(plan_.empty_timer)) {
+      context.start_at_level(plan_.backlog, 0.0, plan_.empty_timer);
     }
-    share(c);
+    replicate_backlog(context);
   }
-  void share(Context& c) const {
-    if (plan_.empty == kNone<CellId>) return;
-    if (c.cell(plan_.empty) != 0) {
-      for (const Member& member : plan_.members) c.set(member.has, 1);
+  void replicate_backlog(Context& context) const {
+    if (plan_.is_empty == kNone<CellId>) return;
+    if (context.cell(plan_.is_empty) != 0) {
+      for (const Member& member : plan_.members) context.set(member.has_backlog, 1);
       return;
     }
 
-    const bool some = std::any_of(plan_.members.begin(), plan_.members.end(), [&](const Member& m) {
-      return c.value(m.usable) && c.cell(m.has) != 0;
-    });
+    const bool has_usable_holder =
+        std::any_of(plan_.members.begin(), plan_.members.end(), [&](const Member& m) {
+          return context.value(m.usable) && context.cell(m.has_backlog) != 0;
+        });
     for (const Member& member : plan_.members) {
-      if (c.value(member.usable)) {
-        if (some) c.set(member.has, 1);
-      } else if (some) {
-        c.set(member.has, 0);
+      if (context.value(member.usable)) {
+        if (has_usable_holder) context.set(member.has_backlog, 1);
+      } else if (has_usable_holder) {
+        context.set(member.has_backlog, 0);
       }
     }
   }
@@ -132,143 +138,150 @@ class WriteQueue final : public Reaction {
 
 void prepare_queue(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   const double infinite = std::numeric_limits<double>::infinity();
-  group.need = static_cast<int>(settings.number("need"));
-  bool may_go = false;
+  group.min_healthy = static_cast<int>(settings.number("need"));
+  bool can_lose_data = false;
   for (CompiledGroup::Member& member : group.members) {
-    member.has_data = model.flag(model.cell({group.name + "/" + member.name() + "/has", 0, 1, 1}));
+    member.has_data =
+        model.nonzero_signal(model.add_cell({group.name + "/" + member.name() + "/has", 0, 1, 1}));
     member.conditions.push_back(member.has_data);
     group.waits.emplace_back(member.has_data, "newest copy");
-    for (const CompiledMode& mode : member.component->modes) may_go = may_go || mode.destroys_data;
+    for (const CompiledMode& mode : member.component->modes)
+      can_lose_data = can_lose_data || mode.destroys_data;
   }
-  // Those who take from it do so while it is full, too.
-  group.for_reads = std::make_unique<CompiledGroup>();
-  group.for_reads->name = group.name + "/behind";
-  group.for_reads->members = group.members;
-  group.for_reads->need = group.need;
-  CompiledGroup::Buffer buffer;
-  buffer.size = settings.number_or("size", infinite);
-  buffer.waiting = model.fluid({group.name + "/waiting", 0.0, infinite, 0.0});
-  group.buffer = std::move(buffer);
-  if (std::isfinite(group.buffer->size)) {
-    const SignalId room = model.flag(model.cell({group.name + "/room", 0, 1, 1}));
-    group.conditions.push_back(room);
-    group.waits.emplace_back(room, "full");
+  // Consumers get their own group, without the condition that the queue is not full.
+  group.read_group = std::make_unique<CompiledGroup>();
+  group.read_group->name = group.name + "/behind";
+  group.read_group->members = group.members;
+  group.read_group->min_healthy = group.min_healthy;
+  CompiledGroup::QueueMeasures buffer;
+  buffer.capacity = settings.number_or("size", infinite);
+  buffer.backlog = model.add_fluid({group.name + "/waiting", 0.0, infinite, 0.0});
+  group.queue = std::move(buffer);
+  if (std::isfinite(group.queue->capacity)) {
+    const SignalId has_space =
+        model.nonzero_signal(model.add_cell({group.name + "/room", 0, 1, 1}));
+    group.conditions.push_back(has_space);
+    group.waits.emplace_back(has_space, "full");
   }
-  if (may_go) group.copies = {model.measure(group.name + "/lost writes")};
+  if (can_lose_data) group.replication = {model.add_measure(group.name + "/lost writes")};
 }
 
-void react_queue(CompiledGroup& group, const GroupView& view, const Settings& settings,
-                 ModelBuilder& model) {
+void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
+                        ModelBuilder& model) {
   WriteQueue::Plan plan;
-  Watches watches;
+  WatchList watches;
   for (const CompiledGroup::Member& member : group.members) {
     WriteQueue::Member row;
     row.usable = member.usable;
-    row.has = model.cell_of(member.conditions.front());
+    row.has_backlog = model.cell_of_flag(member.conditions.front());
     for (const CompiledMode& mode : member.component->modes) {
       if (!mode.destroys_data) continue;
-      row.destroying.push_back(mode.id);
+      row.data_loss_modes.push_back(mode.id);
       watches.modes.push_back(mode.id);
     }
-    watches.follow(row.usable);
+    watches.add_signal(row.usable);
     plan.members.push_back(std::move(row));
   }
-  plan.takes = group.buffer->takes = view.writes;
-  plan.behind = group.buffer->passes = view.behind;
-  follow(watches, plan.takes);
-  follow(watches, plan.behind);
-  for (const CompiledWrites& source : plan.behind) watches.follow(source.available);
-  if (group.copies) group.copies->writes = view.writes;
-  if (group.copies) plan.lost = group.copies->lost;
-  plan.waiting = group.buffer->waiting;
-  plan.size = group.buffer->size;
-  plan.drains_per_s = settings.number("drains");
+  plan.incoming_writes = group.queue->inflow = inputs.writes;
+  plan.outgoing_writes = group.queue->outflow = inputs.consumer_writes;
+  watch_write_rate(watches, plan.incoming_writes);
+  watch_write_rate(watches, plan.outgoing_writes);
+  for (const WriteSource& source : plan.outgoing_writes) watches.add_signal(source.available);
+  if (group.replication) group.replication->writes = inputs.writes;
+  if (group.replication) plan.lost_writes = group.replication->lost_writes;
+  plan.backlog = group.queue->backlog;
+  plan.capacity = group.queue->capacity;
+  plan.drain_per_s = settings.number("drains");
   if (group.members.size() > 1) {
-    plan.empty = model.cell({group.name + "/empty", 0, 1, 1});
-    plan.emptied = model.timer(group.name + "/emptied");
+    plan.is_empty = model.add_cell({group.name + "/empty", 0, 1, 1});
+    plan.empty_timer = model.add_timer(group.name + "/emptied");
   }
-  if (std::isfinite(plan.size)) {
-    plan.room = model.cell_of(group.conditions.front());
-    plan.full = model.timer(group.name + "/full", group.name + " is full");
-    plan.freed = model.timer(group.name + "/freed", group.name + " takes writes again");
+  if (std::isfinite(plan.capacity)) {
+    plan.has_space = model.cell_of_flag(group.conditions.front());
+    plan.full_timer = model.add_timer(group.name + "/full", group.name + " is full");
+    plan.resume_timer = model.add_timer(group.name + "/freed", group.name + " takes writes again");
   }
-  model.reaction(group.name + "#queue", std::make_unique<WriteQueue>(std::move(plan)),
-                 std::move(watches));
+  model.add_reaction(group.name + "#queue", std::make_unique<WriteQueue>(std::move(plan)),
+                     std::move(watches));
 }
 
-/// A queue that is filled faster than it drains only grows.
-void check_queue(const Rules& rules) {
-  const Settings& s = rules.settings();
-  rules.of_components();
+/// Checks that the drain rate exceeds the mean write rate and is within the consumers' capacity.
+void check_queue(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  validator.require_components();
   if (!s.has("drains")) return;
-  const double drains = s.number("drains");
-  const Place place = s.at("drains").place;
-  double comes_per_s = 0.0;
-  const std::vector<PassingFacts::Behind>* behind = nullptr;
-  for (const PassingFacts& passing : rules.group().passing) {
-    if (!passing.behind) continue;
-    comes_per_s += mean_load(*passing.profile) * passing.offered_per_s;
-    for (const PassingFacts::Behind& next : *passing.behind) {
-      // Alternatives share what drains.
-      if (!next.most_per_s || *next.most_per_s >= drains || next.shared) continue;
-      rules.tell(place,
-                 fmt::format("'drains' is {:.10g}/s, and '{}' behind it has a capacity of "
-                             "{:.10g}/s",
-                             drains, next.group, *next.most_per_s),
-                 fmt::format("write drains: {:.10g}/s", *next.most_per_s));
+  const double drain_per_s = s.number("drains");
+  const SourceSpan location = s.at("drains").span;
+  double arrivals_per_s = 0.0;
+  const std::vector<TrafficFacts::DownstreamGroup>* downstream = nullptr;
+  for (const TrafficFacts& traffic : validator.group().traffic) {
+    if (!traffic.downstream) continue;
+    arrivals_per_s += mean_load(*traffic.load_profile) * traffic.offered_per_s;
+    for (const TrafficFacts::DownstreamGroup& consumer : *traffic.downstream) {
+      // Alternative consumers share the drain rate, so each one may be smaller.
+      if (!consumer.capacity_per_s || *consumer.capacity_per_s >= drain_per_s ||
+          consumer.is_alternative)
+        continue;
+      validator.report(location,
+                       fmt::format("'drains' is {:.10g}/s, and '{}' behind it has a capacity of "
+                                   "{:.10g}/s",
+                                   drain_per_s, consumer.group, *consumer.capacity_per_s),
+                       fmt::format("write drains: {:.10g}/s", *consumer.capacity_per_s));
     }
-    if (behind != nullptr && *behind != *passing.behind) {
-      rules.tell(passing.place,
-                 fmt::format("services pass queue '{}' to different groups behind it; expected one "
-                             "group",
-                             rules.group().name));
+    if (downstream != nullptr && *downstream != *traffic.downstream) {
+      validator.report(
+          traffic.location,
+          fmt::format("services pass queue '{}' to different groups behind it; expected one "
+                      "group",
+                      validator.group().name));
     }
-    behind = &*passing.behind;
+    downstream = &*traffic.downstream;
   }
-  if (drains > comes_per_s) return;
-  rules.tell(place,
-             fmt::format("queue '{}' never keeps up: {:.10g}/s writes come on average, and "
-                         "{:.10g}/s drain",
-                         rules.group().name, comes_per_s, drains),
-             fmt::format("write drains: {:.10g}/s", std::ceil(2 * comes_per_s)));
+  if (drain_per_s > arrivals_per_s) return;
+  validator.report(location,
+                   fmt::format("queue '{}' never keeps up: {:.10g}/s writes come on average, and "
+                               "{:.10g}/s drain",
+                               validator.group().name, arrivals_per_s, drain_per_s),
+                   fmt::format("write drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
 }
 
-GroupStructure structure_of_queue(const GroupFacts& group) {
-  const auto need = static_cast<std::size_t>(group.settings->number("need"));
-  GroupStructure found{need, need};
-  if (group.settings->has("size")) found.not_seen.emplace_back("it may be full");
-  if (group.members.size() > 1) found.not_seen.emplace_back("which member has what waits");
-  return found;
+GroupStructure queue_structure(const GroupFacts& group) {
+  const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
+  GroupStructure structure{min_healthy, min_healthy};
+  if (group.settings->has("size")) structure.unmodelled_effects.emplace_back("it may be full");
+  if (group.members.size() > 1)
+    structure.unmodelled_effects.emplace_back("which member has what waits");
+  return structure;
 }
 
 }  // namespace
 
 Policy queue_policy() {
   Policy policy;
-  policy.record = {"queue",
+  policy.schema = {"queue",
                    "A queue: it acknowledges writes and passes them on when the groups behind it "
                    "accept them. Reads go around it.",
                    keys_without_detection()};
-  std::vector<Parameter>& keys = policy.record.parameters;
+  std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(need_key("1"));
   keys.push_back(
       quantity("drains", Dimension::rate,
                "Rate at which the groups behind the queue take writes from it while they serve all "
                "that is offered. While they serve less, the queue drains at that lower rate.")
-          .needed()
+          .required()
           .above_zero());
   keys.push_back(quantity("size", Dimension::writes,
                           "Number of writes that the queue holds. A full queue rejects writes "
                           "until a hundredth is free. Default: no limit.")
                      .above_zero());
-  policy.counts = {"need"};
-  policy.buffers = policy.stores_data = true;
-  policy.reads_apart = [](const Settings&, std::size_t) { return true; };
-  policy.loses_writes = [](const GroupFacts& group) { return group.data_may_go(); };
+  policy.member_count_keys = {"need"};
+  policy.buffers_writes = policy.stores_data = true;
+  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
+  policy.can_lose_writes = [](const GroupFacts& group) { return group.can_lose_data(); };
   policy.prepare = prepare_queue;
-  policy.react = react_queue;
-  policy.check = check_queue;
-  policy.structure = structure_of_queue;
+  policy.add_reactions = add_queue_reaction;
+  policy.validate = check_queue;
+  policy.compute_structure = queue_structure;
   return policy;
 }
 

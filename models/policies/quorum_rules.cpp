@@ -1,40 +1,42 @@
-// What a quorum asks of its members' votes, and what does not fit together in that.
+// Quorum sizes, validation and cut-set structure of quorum groups.
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "models/mechanisms/holders.hpp"
-#include "models/mechanisms/missed.hpp"
+#include "models/mechanisms/missed_writes.hpp"
+#include "models/mechanisms/quorum_data.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/policy_keys.hpp"
 #include "models/policies/quorum.hpp"
 
 namespace nines {
 
-bool is_led(const Settings& settings) {
-  return settings.has("election") && settings.chosen("election") != "none";  // it may be refused
+bool elects_leader(const Settings& settings) {
+  // The key is absent if its value was rejected.
+  return settings.has("election") && settings.chosen_key("election") != "none";
 }
 
-int majority(const Settings& settings, std::size_t members) {
-  return all_votes(settings, members) / 2 + 1;
+int majority_votes(const Settings& settings, std::size_t members) {
+  return total_votes(settings, members) / 2 + 1;
 }
 
 int write_quorum(const Settings& settings, std::size_t members) {
-  return static_cast<int>(settings.number_or("write_quorum", majority(settings, members)));
+  return static_cast<int>(settings.number_or("write_quorum", majority_votes(settings, members)));
 }
 
 int read_quorum(const Settings& settings, std::size_t members) {
-  return static_cast<int>(settings.number_or("read_quorum", majority(settings, members)));
+  return static_cast<int>(settings.number_or("read_quorum", majority_votes(settings, members)));
 }
 
-bool rolls_back(const Settings& settings, std::size_t members) {
-  return is_led(settings) && write_quorum(settings, members) < majority(settings, members);
+bool can_roll_back(const Settings& settings, std::size_t members) {
+  return elects_leader(settings) &&
+         write_quorum(settings, members) < majority_votes(settings, members);
 }
 
-bool mixes_keys(const Settings& s, std::size_t members) {
+bool has_mixed_placement(const Settings& s, std::size_t members) {
   const double copies = s.number_or("copies", static_cast<double>(members));
-  if (!s.has("shards") || is_led(s) || s.has("votes")) return false;
+  if (!s.has("shards") || elects_leader(s) || s.has("votes")) return false;
   if (copies >= static_cast<double>(members)) return false;
   if (s.has("placement")) return s.text("placement") != "neighbours";
   return s.number("shards") * copies > static_cast<double>(members);
@@ -42,222 +44,243 @@ bool mixes_keys(const Settings& s, std::size_t members) {
 
 namespace {
 
-void placement_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
+void check_placement(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   if (!s.has("shards")) {
-    rules.no_effect("placement", "there are no 'shards'");
-  } else if (!s.says("copies")) {
-    rules.no_effect("placement", "each member holds all keys", "write copies: 3");
+    validator.report_no_effect("placement", "there are no 'shards'");
+  } else if (!s.has_or_invalid("copies")) {
+    validator.report_no_effect("placement", "each member holds all keys", "write copies: 3");
   }
-  if (is_led(s)) rules.no_effect("placement", "each shard has a leader, and members of its own");
+  if (elects_leader(s))
+    validator.report_no_effect("placement", "each shard has a leader, and members of its own");
   if (s.has("votes") && s.has("placement") && s.text("placement") != "neighbours") {
-    rules.tell(
+    validator.report(
         s.at("placement"),
         fmt::format("'placement: {}' with 'votes' is not supported yet", s.text("placement")),
         "write placement: neighbours");
   }
 }
 
-void votes_fit(const Rules& rules) {
-  const Settings& s = rules.settings();
+void check_votes(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   if (!s.has("votes")) return;
-  rules.one_for_each(s, "votes");
+  validator.check_one_per_member(s, "votes");
   const std::vector<double>& votes = s.numbers("votes");
-  const auto is_none = [](double v) { return v == 0.0; };
-  const bool whole = std::ranges::all_of(
+  const auto is_zero = [](double v) { return v == 0.0; };
+  const bool all_valid = std::ranges::all_of(
       votes, [](double v) { return v >= 0.0 && v <= 1000.0 && v == std::floor(v); });
-  if (!whole || std::ranges::all_of(votes, is_none)) {
-    rules.tell(s.at("votes").place,
-               whole ? "no member has a vote" : "votes are whole numbers from 0 to 1000",
-               hint_of_numbers("votes", votes.size(), 1, 1));
+  if (!all_valid || std::ranges::all_of(votes, is_zero)) {
+    validator.report(s.at("votes").span,
+                     all_valid ? "no member has a vote" : "votes are whole numbers from 0 to 1000",
+                     number_list_hint("votes", votes.size(), 1, 1));
   }
 }
 
-void election_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
-  const std::string& how = s.chosen("election");
-  if (how == "none") return;
-  const int votes = all_votes(s, rules.group().members.size());
+void check_election(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  const std::string& choice = s.chosen_key("election");
+  if (choice == "none") return;
+  const int votes = total_votes(s, validator.group().members.size());
   if (s.has("witness") && !s.has("write_quorum") && votes / 2 + 1 > votes - 1) {
-    rules.tell(s.at("witness"),
-               "with this witness a majority of the votes needs more members than store data; "
-               "expected another member, or a 'write_quorum'");
+    validator.report(
+        s.at("witness"),
+        "with this witness a majority of the votes needs more members than store data; "
+        "expected another member, or a 'write_quorum'");
   }
-  const Settings& by = s.record("election").record(how);
-  if (how == "delay" && by.has("takes") && !std::isfinite(by.law("takes")->mean())) {
-    rules.tell(by.at("takes"), "an election that never ends");
+  const Settings& method_settings = s.map("election").map(choice);
+  if (choice == "delay" && method_settings.has("takes") &&
+      !std::isfinite(method_settings.distribution("takes")->mean())) {
+    validator.report(method_settings.at("takes"), "an election that never ends");
   }
-  if (how != "raft") return;
+  if (choice != "raft") return;
   for (const char* key : {"heartbeat", "vote_window"}) {
-    if (by.number(key) < by.number("timeout")) continue;
-    rules.tell(by.given(key) ? by.at(key) : by.at("timeout"),
-               fmt::format("'{}' is {}s; expected less than the time-out, {}s", key, by.number(key),
-                           by.number("timeout")));
+    if (method_settings.number(key) < method_settings.number("timeout")) continue;
+    validator.report(
+        method_settings.is_explicit(key) ? method_settings.at(key) : method_settings.at("timeout"),
+        fmt::format("'{}' is {}s; expected less than the time-out, {}s", key,
+                    method_settings.number(key), method_settings.number("timeout")));
   }
 }
 
-/// Who votes and acknowledges must have what it needs; over a network that is not known yet.
-void network_fits(const Rules& rules) {
-  const GroupFacts& group = rules.group();
-  if (!group.networked) return;
+/// Rejects nested groups and network dependencies, which a networked quorum does not support.
+void check_quorum_network(const GroupValidator& validator) {
+  const GroupFacts& group = validator.group();
+  if (!group.is_networked) return;
   const auto& members = group.members;
-  const auto inner = std::ranges::find_if(members, &MemberFacts::is_group);
-  if (inner != members.end()) {
-    rules.tell(rules.settings().at("members"),
-               fmt::format("'{}' is a group; members that exchange messages over the network must "
-                           "be components",
-                           inner->name));
+  const auto nested_group = std::ranges::find_if(members, &MemberFacts::is_group);
+  if (nested_group != members.end()) {
+    validator.report(
+        validator.settings().at("members"),
+        fmt::format("'{}' is a group; members that exchange messages over the network must "
+                    "be components",
+                    nested_group->name));
   }
-  const auto needy = std::find_if(members.rbegin(), members.rend(),
-                                  [](const MemberFacts& member) { return member.must_reach; });
-  if (needy == members.rend() && !group.must_reach) return;
-  rules.tell(
-      group.place,
-      fmt::format("group '{}' is a quorum in a network, and {}: that is not supported yet",
-                  group.name,
-                  needy != members.rend() ? fmt::format("'{}' needs something there", needy->name)
-                                          : "needs something there"));
+  const auto dependent =
+      std::find_if(members.rbegin(), members.rend(),
+                   [](const MemberFacts& member) { return member.has_network_dependency; });
+  if (dependent == members.rend() && !group.has_network_dependency) return;
+  validator.report(
+      group.location,
+      fmt::format(
+          "group '{}' is a quorum in a network, and {}: that is not supported yet", group.name,
+          dependent != members.rend() ? fmt::format("'{}' needs something there", dependent->name)
+                                      : "needs something there"));
 }
 
-/// Who has which writes is followed for a few members, each a component.
-void may_be_followed(const Rules& rules) {
-  const GroupFacts& group = rules.group();
-  if (!rules.of_components() || group.members.size() <= HoldersPlan::kMost) return;
-  rules.tell(rules.settings().at("members").place,
-             fmt::format("group '{}' has {} members and may lose writes; such a group has at most "
-                         "{}",
-                         group.name, group.members.size(), HoldersPlan::kMost));
+/// Checks that the members are components, and few enough to track which of them hold a write.
+void check_write_tracking(const GroupValidator& validator) {
+  const GroupFacts& group = validator.group();
+  if (!validator.require_components() || group.members.size() <= QuorumDataPlan::kMaxMembers)
+    return;
+  validator.report(
+      validator.settings().at("members").span,
+      fmt::format("group '{}' has {} members and may lose writes; such a group has at most "
+                  "{}",
+                  group.name, group.members.size(), QuorumDataPlan::kMaxMembers));
 }
 
-/// What a member lacks when it is back.
-void catching_up_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
+/// Checks `catch_up`, `hint_window` and `repair`.
+void check_catch_up(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   if (!s.has("replication")) return;
-  const Settings& by = s.record("replication");
-  if (!by.has("catch_up")) {
+  const Settings& replication = s.map("replication");
+  if (!replication.has("catch_up")) {
     for (const char* key : {"hint_window", "repair"}) {
-      const bool window = std::string_view(key) == "hint_window";
-      const char* const other = by.has("hint_window") && by.has("repair") ? ""
-                                : window ? " and repair: uniform(0d 7d)"
-                                         : " and hint_window: 3h";
-      rules.no_effect(by, key, "'catch_up' is not given",
-                      fmt::format("write catch_up: 2min{}", other));
+      const bool is_window = std::string_view(key) == "hint_window";
+      const char* const hint_suffix = replication.has("hint_window") && replication.has("repair")
+                                          ? ""
+                                      : is_window ? " and repair: uniform(0d 7d)"
+                                                  : " and hint_window: 3h";
+      validator.report_no_effect(replication, key, "'catch_up' is not given",
+                                 fmt::format("write catch_up: 2min{}", hint_suffix));
     }
     return;
   }
-  const Setting& at = by.at("catch_up");
-  if (by.has("hint_window") != by.has("repair") && !by.has_refused("hint_window") &&
-      !by.has_refused("repair")) {
-    rules.tell(by.at(by.has("repair") ? "repair" : "hint_window"),
-               "'hint_window' and 'repair' go together: the time for which hints are kept, and the "
-               "time until a repair",
-               "write hint_window: 3h and repair: uniform(0d 7d)");
+  const Setting& setting = replication.at("catch_up");
+  if (replication.has("hint_window") != replication.has("repair") &&
+      !replication.is_invalid("hint_window") && !replication.is_invalid("repair")) {
+    validator.report(
+        replication.at(replication.has("repair") ? "repair" : "hint_window"),
+        "'hint_window' and 'repair' go together: the time for which hints are kept, and the "
+        "time until a repair",
+        "write hint_window: 3h and repair: uniform(0d 7d)");
   }
-  if (is_led(s)) {
-    rules.tell(
-        at, "'catch_up' with a leader is not supported yet",
-        fmt::format("write election: none and read_quorum: 1 in group '{}'", rules.group().name));
+  if (elects_leader(s)) {
+    validator.report(setting, "'catch_up' with a leader is not supported yet",
+                     fmt::format("write election: none and read_quorum: 1 in group '{}'",
+                                 validator.group().name));
     return;
   }
-  if (!rules.of_components()) return;
-  const std::size_t members = rules.group().members.size();
-  if (members > MissedPlan::kMost) {
-    rules.tell(at, fmt::format("group '{}' has {} members; with 'catch_up' it has at most {}",
-                               rules.group().name, members, MissedPlan::kMost));
+  if (!validator.require_components()) return;
+  const std::size_t members = validator.group().members.size();
+  if (members > MissedWritesPlan::kMaxMembers) {
+    validator.report(setting,
+                     fmt::format("group '{}' has {} members; with 'catch_up' it has at most {}",
+                                 validator.group().name, members, MissedWritesPlan::kMaxMembers));
   }
   if (s.has("votes")) {
-    rules.tell(at, "'catch_up' with 'votes' is not supported yet");
+    validator.report(setting, "'catch_up' with 'votes' is not supported yet");
   } else if (write_quorum(s, members) + read_quorum(s, members) > static_cast<int>(members) &&
-             !rules.group().data_may_go()) {
-    rules.tell(at,
-               fmt::format("'catch_up' has no effect: write_quorum and read_quorum together exceed "
-                           "the {} members, so that each read meets a member with every write",
-                           members),
-               fmt::format("write read_quorum: 1 in group '{}'", rules.group().name));
+             !validator.group().can_lose_data()) {
+    validator.report(
+        setting,
+        fmt::format("'catch_up' has no effect: write_quorum and read_quorum together exceed "
+                    "the {} members, so that each read meets a member with every write",
+                    members),
+        fmt::format("write read_quorum: 1 in group '{}'", validator.group().name));
   }
 }
 
-/// Members may lose what they store, or a leader what was acknowledged.
-void data_fits(const Rules& rules) {
-  const Settings& s = rules.settings();
-  const GroupFacts& group = rules.group();
-  const bool led = is_led(s);
-  if (!led) {
-    rules.no_effect("recovery", "without a leader there are no elections");
+/// Checks the keys that apply when failures destroy data or a new leader rolls back writes.
+void check_data_loss(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  const GroupFacts& group = validator.group();
+  const bool has_leader = elects_leader(s);
+  if (!has_leader) {
+    validator.report_no_effect("recovery", "without a leader there are no elections");
   }
-  const bool may_go = group.data_may_go();
-  if (may_go || rolls_back(s, group.members.size())) may_be_followed(rules);
-  if (!may_go) {
-    const char* const why = "no failure of a member destroys its data";
-    // Where that may take too many votes the group must be formed anew, too.
-    const bool is_enough = !led || s.has("recovery");
-    const std::string hint = is_enough ? hint_of_lost_data(group) : "";
-    const bool catches_up = s.has("replication") && s.record("replication").has("catch_up");
-    for (const char* key : {"backup", "recovery"}) rules.no_effect(key, why, hint);
-    if (!catches_up) rules.no_effect("replication", why, hint);
+  const bool can_lose_data = group.can_lose_data();
+  if (can_lose_data || can_roll_back(s, group.members.size())) check_write_tracking(validator);
+  if (!can_lose_data) {
+    const char* const reason = "no failure of a member destroys its data";
+    // With a leader, `destroys_data` also requires `recovery`, so the hint alone would not do.
+    const bool hint_suffices = !has_leader || s.has("recovery");
+    const std::string hint = hint_suffices ? destroys_data_hint(group) : "";
+    const bool has_catch_up = s.has("replication") && s.map("replication").has("catch_up");
+    for (const char* key : {"backup", "recovery"}) validator.report_no_effect(key, reason, hint);
+    if (!has_catch_up) validator.report_no_effect("replication", reason, hint);
     for (const char* key : {"data", "resync"}) {
-      if (catches_up) rules.no_effect(s.record("replication"), key, why, hint);
+      if (has_catch_up) validator.report_no_effect(s.map("replication"), key, reason, hint);
     }
     return;
   }
-  if (s.has("replication")) rules.resync_is_whole(s.record("replication"));
-  if (led && !s.says("recovery")) {
-    rules.tell(s.at("members").place,
-               fmt::format("'{}' may lose the data of so many members that the others cannot elect "
-                           "a leader; expected 'recovery', the time until a person has formed the "
-                           "group anew",
-                           group.name),
-               "write recovery: lognormal(mean=2h cv=1)");
+  if (s.has("replication")) validator.check_resync_keys(s.map("replication"));
+  if (has_leader && !s.has_or_invalid("recovery")) {
+    validator.report(
+        s.at("members").span,
+        fmt::format("'{}' may lose the data of so many members that the others cannot elect "
+                    "a leader; expected 'recovery', the time until a person has formed the "
+                    "group anew",
+                    group.name),
+        "write recovery: lognormal(mean=2h cv=1)");
   }
-  if (!led && group.networked) {
-    rules.tell(s.at("members").place,
-               fmt::format("'{}' has no leader, and its members may lose their data; in a network "
-                           "with links that is not supported yet",
-                           group.name));
+  if (!has_leader && group.is_networked) {
+    validator.report(
+        s.at("members").span,
+        fmt::format("'{}' has no leader, and its members may lose their data; in a network "
+                    "with links that is not supported yet",
+                    group.name));
   }
 }
 
 }  // namespace
 
-void check_quorum(const Rules& rules) {
-  const Settings& s = rules.settings();
+void check_quorum(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
   if (!s.has("election")) return;
-  if (!is_led(s)) rules.no_effect("witness", "without a leader there are no elections");
-  rules.witness_may_vote();
-  votes_fit(rules);
-  placement_fits(rules);
-  election_fits(rules);
-  network_fits(rules);
-  for (const std::string& outer : rules.group().member_of) {
-    if (!quorum_reads_apart(s, rules.group().members.size())) break;
-    rules.tell(s.given("election") ? s.at("election") : s.at("members"),
-               fmt::format("group '{}' has different quorums for reads and writes; as a member of "
-                           "'{}' that is not supported yet",
-                           rules.group().name, outer));
+  if (!elects_leader(s))
+    validator.report_no_effect("witness", "without a leader there are no elections");
+  validator.check_witness();
+  check_votes(validator);
+  check_placement(validator);
+  check_election(validator);
+  check_quorum_network(validator);
+  for (const std::string& parent : validator.group().parent_groups) {
+    if (!quorum_separates_reads(s, validator.group().members.size())) break;
+    validator.report(
+        s.is_explicit("election") ? s.at("election") : s.at("members"),
+        fmt::format("group '{}' has different quorums for reads and writes; as a member of "
+                    "'{}' that is not supported yet",
+                    validator.group().name, parent));
   }
-  catching_up_fits(rules);
-  data_fits(rules);
+  check_catch_up(validator);
+  check_data_loss(validator);
 }
 
-GroupStructure structure_of_quorum(const GroupFacts& group) {
+GroupStructure quorum_structure(const GroupFacts& group) {
   const Settings& s = *group.settings;
-  const bool led = s.chosen("election") != "none";
-  const double majority = std::floor(all_votes(s, group.members.size()) / 2.0) + 1.0;
-  const double writes = s.number_or("write_quorum", majority);
-  // Whoever leads answers reads: of the votes that elect it a witness has one.
-  const double reads = !led || s.has("read_quorum")
-                           ? s.number_or("read_quorum", majority)
-                           : std::min(writes, majority - (s.has("witness") ? 1.0 : 0.0));
-  GroupStructure found{static_cast<std::size_t>(writes), static_cast<std::size_t>(reads)};
-  if (led && (group.members.size() > 1 || group.witness))
-    found.takes_time.emplace_back("an election takes time");
-  if (group.data_may_go()) found.takes_time.emplace_back("lost data takes time to be copied");
-  if (led) found.majority = static_cast<std::size_t>(nines::majority(s, group.members.size()));
-  if (group.networked) {
-    found.is_counted_by_member = true;
-    found.takes_time.emplace_back("its members must reach one another");
+  const bool has_leader = s.chosen_key("election") != "none";
+  const double default_quorum = std::floor(total_votes(s, group.members.size()) / 2.0) + 1.0;
+  const double write_votes = s.number_or("write_quorum", default_quorum);
+  // The leader answers reads, and a witness supplies one of the votes that elect it.
+  const double read_votes =
+      !has_leader || s.has("read_quorum")
+          ? s.number_or("read_quorum", default_quorum)
+          : std::min(write_votes, default_quorum - (s.has("witness") ? 1.0 : 0.0));
+  GroupStructure structure{static_cast<std::size_t>(write_votes),
+                           static_cast<std::size_t>(read_votes)};
+  if (has_leader && (group.members.size() > 1 || group.witness))
+    structure.timing_effects.emplace_back("an election takes time");
+  if (group.can_lose_data())
+    structure.timing_effects.emplace_back("lost data takes time to be copied");
+  if (has_leader)
+    structure.majority_votes =
+        static_cast<std::size_t>(nines::majority_votes(s, group.members.size()));
+  if (group.is_networked) {
+    structure.member_must_reach_peers = true;
+    structure.timing_effects.emplace_back("its members must reach one another");
   }
-  return found;
+  return structure;
 }
 
 }  // namespace nines

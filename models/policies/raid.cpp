@@ -1,9 +1,9 @@
-// RAID: disks that hold one another's data. A lost disk is replaced and rebuilt from the others;
-// with more lost than the level tolerates the data is gone and comes back from a backup.
+// RAID policy: a failed disk is replaced and rebuilt from the others. If more disks are lost than
+// the level tolerates, the data is lost and is restored from a backup.
 //
 // Patterson, Gibson, Katz, "A case for redundant arrays of inexpensive disks (RAID)", SIGMOD 1988;
 // Chen et al., "RAID: high-performance, reliable secondary storage", ACM Computing Surveys 26(2),
-// 1994, also for read errors that a rebuild meets when no redundancy is left.
+// 1994, which also covers read errors during a rebuild with no redundancy left.
 #include <algorithm>
 #include <cmath>
 #include <memory>
@@ -17,258 +17,266 @@
 namespace nines {
 namespace {
 
-class Rebuilds final : public Reaction {
+class RaidArray final : public Reaction {
  public:
   struct Disk {
     SignalId usable;
-    std::vector<ModeId> destroying;
-    CellId whole;
-    TimerId rebuild;
+    std::vector<ModeId> data_loss_modes;
+    CellId has_data;
+    TimerId rebuild_timer;
   };
   struct Plan {
     std::vector<Disk> disks;
-    int tolerated = 1;
-    bool one_at_a_time = false;
-    double read_error = 0.0;  ///< probability that a rebuild without redundancy meets one
-    LawId rebuild{};
-    LawId restore{};
-    TimerId restoring{};
-    CellId lost{};
-    MeasureId data_loss{};
+    int tolerated_losses = 1;
+    bool serial_rebuilds = false;
+    double read_error_probability = 0.0;  ///< per rebuild that has no redundancy left
+    DistributionId rebuild_time{};
+    DistributionId restore_time{};
+    TimerId restore_timer{};
+    CellId is_data_lost{};
+    MeasureId data_losses{};
   };
 
-  explicit Rebuilds(Plan plan) : plan_(std::move(plan)) {}
+  explicit RaidArray(Plan plan) : plan_(std::move(plan)) {}
 
   void wake(Context& context, Wake why) const override {
-    if (why.is(plan_.restoring)) {
-      for (const Disk& disk : plan_.disks) context.set(disk.whole, 1);
-      context.set(plan_.lost, 0);
+    if (why.is(plan_.restore_timer)) {
+      for (const Disk& disk : plan_.disks) context.set(disk.has_data, 1);
+      context.set(plan_.is_data_lost, 0);
     }
     for (const Disk& disk : plan_.disks) {
-      if (why.is(disk.rebuild)) end_rebuild(context, disk);
+      if (why.is(disk.rebuild_timer)) finish_rebuild(context, disk);
     }
-    for (const Disk& disk : plan_.disks) note_destruction(context, disk);
-    if (context.cell(plan_.lost) == 0 && not_whole(context) > plan_.tolerated) lose(context);
-    context.cell(plan_.lost) != 0 ? restore(context) : rebuild(context);
+    for (const Disk& disk : plan_.disks) apply_disk_loss(context, disk);
+    if (context.cell(plan_.is_data_lost) == 0 &&
+        disks_without_data(context) > plan_.tolerated_losses)
+      lose_array(context);
+    context.cell(plan_.is_data_lost) != 0 ? update_restore(context) : update_rebuilds(context);
   }
 
-  void declare(RandomSources& sources) const override {
-    sources.add_duration("rebuild", plan_.rebuild);
-    sources.add_duration("restore", plan_.restore);
-    sources.add_chance({"unrecoverable read error", plan_.read_error, {plan_.restore}});
+  void declare_randomness(RandomSources& sources) const override {
+    sources.add_duration("rebuild", plan_.rebuild_time);
+    sources.add_duration("restore", plan_.restore_time);
+    sources.add_adverse_outcome(
+        {"unrecoverable read error", plan_.read_error_probability, {plan_.restore_time}});
   }
 
  private:
-  int not_whole(const Context& context) const {
+  int disks_without_data(const Context& context) const {
     int count = 0;
-    for (const Disk& disk : plan_.disks) count += context.cell(disk.whole) == 0 ? 1 : 0;
+    for (const Disk& disk : plan_.disks) count += context.cell(disk.has_data) == 0 ? 1 : 0;
     return count;
   }
 
-  void note_destruction(Context& context, const Disk& disk) const {
-    for (const ModeId mode : disk.destroying) {
-      if (!context.failed(mode)) continue;
-      context.set(disk.whole, 0);
-      context.cancel(disk.rebuild);
+  void apply_disk_loss(Context& context, const Disk& disk) const {
+    for (const ModeId mode : disk.data_loss_modes) {
+      if (!context.has_failed(mode)) continue;
+      context.set(disk.has_data, 0);
+      context.cancel(disk.rebuild_timer);
     }
   }
 
-  void end_rebuild(Context& context, const Disk& disk) const {
-    const bool without_redundancy = not_whole(context) == plan_.tolerated;
-    if (without_redundancy && plan_.read_error > 0) {
-      const double odds[] = {plan_.read_error, 1.0 - plan_.read_error};
-      if (context.choose(odds) == 0) {
-        lose(context);
+  void finish_rebuild(Context& context, const Disk& disk) const {
+    const bool without_redundancy = disks_without_data(context) == plan_.tolerated_losses;
+    if (without_redundancy && plan_.read_error_probability > 0) {
+      const double probabilities[] = {plan_.read_error_probability,
+                                      1.0 - plan_.read_error_probability};
+      if (context.choose(probabilities) == 0) {
+        lose_array(context);
         return;
       }
     }
-    context.set(disk.whole, 1);
+    context.set(disk.has_data, 1);
   }
 
-  void lose(Context& context) const {
-    for (const Disk& disk : plan_.disks) context.cancel(disk.rebuild);
-    context.set(plan_.lost, 1);
-    context.earn(plan_.data_loss, {});
+  void lose_array(Context& context) const {
+    for (const Disk& disk : plan_.disks) context.cancel(disk.rebuild_timer);
+    context.set(plan_.is_data_lost, 1);
+    context.add_reward(plan_.data_losses, {});
   }
 
-  /// From a backup, as soon as all disks are there; anew if one fails meanwhile.
-  void restore(Context& context) const {
-    bool all_there = true;
-    for (const Disk& disk : plan_.disks) all_there = all_there && context.value(disk.usable);
-    if (!all_there) {
-      context.cancel(plan_.restoring);
-    } else if (!context.pending(plan_.restoring)) {
-      context.start(plan_.restoring, plan_.restore);
+  /// Starts the restore from backup once all disks are usable, and cancels it if one fails.
+  void update_restore(Context& context) const {
+    bool all_usable = true;
+    for (const Disk& disk : plan_.disks) all_usable = all_usable && context.value(disk.usable);
+    if (!all_usable) {
+      context.cancel(plan_.restore_timer);
+    } else if (!context.is_pending(plan_.restore_timer)) {
+      context.start(plan_.restore_timer, plan_.restore_time);
     }
   }
 
-  /// A rebuild waits while too few of the others can be read.
-  void rebuild(Context& context) const {
+  /// Starts rebuilds of replaced disks. A rebuild pauses while too few other disks are readable.
+  void update_rebuilds(Context& context) const {
     int readable = 0;
-    bool one_is_under_way = false;
+    bool any_rebuilding = false;
     for (const Disk& disk : plan_.disks) {
-      readable += context.cell(disk.whole) != 0 && context.value(disk.usable) ? 1 : 0;
-      one_is_under_way = one_is_under_way || context.pending(disk.rebuild);
+      readable += context.cell(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
+      any_rebuilding = any_rebuilding || context.is_pending(disk.rebuild_timer);
     }
-    const int sources = static_cast<int>(plan_.disks.size()) - plan_.tolerated;
+    const int disks_needed = static_cast<int>(plan_.disks.size()) - plan_.tolerated_losses;
     for (const Disk& disk : plan_.disks) {
-      if (context.cell(disk.whole) != 0) continue;
-      const bool there = context.value(disk.usable);
-      if (!context.pending(disk.rebuild)) {
-        if (!there || (plan_.one_at_a_time && one_is_under_way)) continue;
-        context.start(disk.rebuild, plan_.rebuild);
-        one_is_under_way = true;
+      if (context.cell(disk.has_data) != 0) continue;
+      const bool is_usable = context.value(disk.usable);
+      if (!context.is_pending(disk.rebuild_timer)) {
+        if (!is_usable || (plan_.serial_rebuilds && any_rebuilding)) continue;
+        context.start(disk.rebuild_timer, plan_.rebuild_time);
+        any_rebuilding = true;
       }
-      context.speed(disk.rebuild, there && readable >= sources ? 1.0 : 0.0);
+      context.set_speed(disk.rebuild_timer, is_usable && readable >= disks_needed ? 1.0 : 0.0);
     }
   }
 
   Plan plan_;
 };
 
-/// How many disks a level may lose (Chen et al. 1994, section 3), or a code with parity parts.
-int tolerated(const Settings& settings, std::size_t disks) {
+/// Returns how many disks the RAID level (Chen et al. 1994, section 3) or erasure code can lose.
+int tolerated_losses(const Settings& settings, std::size_t disks) {
   if (settings.has("parity")) return static_cast<int>(settings.number("parity"));
   const auto level = static_cast<int>(settings.number("level"));
   return level == 1 ? static_cast<int>(disks) - 1 : level == 5 ? 1 : 2;
 }
 
-/// The probability that reading `bytes` meets an unrecoverable error.
-double read_error(double per_bit, double bytes) {
-  return -std::expm1(8.0 * bytes * std::log1p(-per_bit));
+/// Returns the probability of at least one unrecoverable error while reading `bytes`.
+double read_error_probability(double errors_per_bit, double bytes) {
+  return -std::expm1(8.0 * bytes * std::log1p(-errors_per_bit));
 }
 
-void prepare_disks(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
+void prepare_raid(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   const std::size_t disks = group.members.size();
-  group.need = std::max(static_cast<int>(settings.number_or("need", 1)),
-                        static_cast<int>(disks) - tolerated(settings, disks));
-  group.copies = {kNone<MeasureId>, model.measure(group.name + "/data losses")};
+  group.min_healthy = std::max(static_cast<int>(settings.number_or("need", 1)),
+                               static_cast<int>(disks) - tolerated_losses(settings, disks));
+  group.replication = {kNone<MeasureId>, model.add_measure(group.name + "/data losses")};
   for (CompiledGroup::Member& member : group.members) {
-    const CellId whole = model.cell({group.name + "/whole/" + member.name(), 0, 1, 1});
-    member.has_data = model.flag(whole);
+    const CellId has_data = model.add_cell({group.name + "/whole/" + member.name(), 0, 1, 1});
+    member.has_data = model.nonzero_signal(has_data);
     member.conditions.push_back(member.has_data);
   }
-  const double restore_s = settings.law("restore")->mean();
-  group.longest_wait_s = std::max(settings.law("rebuild")->mean(), restore_s);
-  const CellId lost = model.cell({group.name + "/lost", 0, 1, 0});
-  group.conditions.push_back(model.equals(lost, 0));
+  const double restore_s = settings.distribution("restore")->mean();
+  group.longest_mean_wait_s = std::max(settings.distribution("rebuild")->mean(), restore_s);
+  const CellId is_data_lost = model.add_cell({group.name + "/lost", 0, 1, 0});
+  group.conditions.push_back(model.equals_signal(is_data_lost, 0));
   group.waits.emplace_back(group.conditions.back(), "restore");
   for (const CompiledGroup::Member& member : group.members) {
     group.waits.emplace_back(member.conditions.front(), "rebuild");
   }
 }
 
-void react_disks(CompiledGroup& group, const GroupView&, const Settings& settings,
-                 ModelBuilder& model) {
-  Rebuilds::Plan plan;
-  plan.tolerated = tolerated(settings, group.members.size());
-  plan.one_at_a_time = settings.text("rebuilds") == "one_at_a_time";
+void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const Settings& settings,
+                       ModelBuilder& model) {
+  RaidArray::Plan plan;
+  plan.tolerated_losses = tolerated_losses(settings, group.members.size());
+  plan.serial_rebuilds = settings.text("rebuilds") == "one_at_a_time";
   if (settings.has("read_errors")) {
-    plan.read_error = read_error(
-        settings.number("read_errors"),
-        (static_cast<int>(group.members.size()) - plan.tolerated) * settings.number("disk_size"));
+    plan.read_error_probability =
+        read_error_probability(settings.number("read_errors"),
+                               (static_cast<int>(group.members.size()) - plan.tolerated_losses) *
+                                   settings.number("disk_size"));
   }
-  plan.rebuild = model.law(settings.law("rebuild"));
-  plan.restore = model.law(settings.law("restore"));
-  plan.restoring = model.timer(group.name + "/restore", group.name + " is restored");
-  group.done_by(settings.crew("restore"), plan.restoring, plan.restore);
-  plan.lost = model.cell_of(group.conditions.front());
-  plan.data_loss = group.copies->data_losses;
-  Watches watches;
+  plan.rebuild_time = model.add_distribution(settings.distribution("rebuild"));
+  plan.restore_time = model.add_distribution(settings.distribution("restore"));
+  plan.restore_timer = model.add_timer(group.name + "/restore", group.name + " is restored");
+  group.add_crew_task(settings.crew("restore"), plan.restore_timer, plan.restore_time);
+  plan.is_data_lost = model.cell_of_flag(group.conditions.front());
+  plan.data_losses = group.replication->data_losses;
+  WatchList watches;
   for (const CompiledGroup::Member& member : group.members) {
-    Rebuilds::Disk disk{member.usable,
-                        {},
-                        model.cell_of(member.conditions.front()),
-                        model.timer(group.name + "/rebuild/" + member.name(),
-                                    "a rebuild of " + member.name() + " ends")};
+    RaidArray::Disk disk{member.usable,
+                         {},
+                         model.cell_of_flag(member.conditions.front()),
+                         model.add_timer(group.name + "/rebuild/" + member.name(),
+                                         "a rebuild of " + member.name() + " ends")};
     for (const CompiledMode& mode : member.component->modes) {
       if (!mode.destroys_data) continue;
-      disk.destroying.push_back(mode.id);
+      disk.data_loss_modes.push_back(mode.id);
       watches.modes.push_back(mode.id);
     }
     watches.signals.push_back(member.usable);
     plan.disks.push_back(std::move(disk));
   }
-  model.reaction(group.name + "#raid", std::make_unique<Rebuilds>(std::move(plan)),
-                 std::move(watches));
+  model.add_reaction(group.name + "#raid", std::make_unique<RaidArray>(std::move(plan)),
+                     std::move(watches));
 }
 
-/// So many disks, as the level needs.
-void disks_fit(const Rules& rules) {
-  const Settings& s = rules.settings();
-  const GroupFacts& group = rules.group();
+/// Checks that the group has enough disks for its `level` or `parity`.
+void check_disk_count(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  const GroupFacts& group = validator.group();
   const std::size_t disks = group.members.size();
   if (s.has("parity") && s.number("parity") >= static_cast<double>(disks)) {
-    rules.tell(s.at("parity").place,
-               fmt::format("'parity' is {}; group '{}' has {} members, and some must hold data",
-                           s.number("parity"), group.name, disks));
+    validator.report(
+        s.at("parity").span,
+        fmt::format("'parity' is {}; group '{}' has {} members, and some must hold data",
+                    s.number("parity"), group.name, disks));
   }
   const auto level = static_cast<int>(s.number_or("level", 1));
-  const std::size_t fewest = level == 6 ? 4 : level == 5 ? 3 : 2;
+  const std::size_t min_disks = level == 6 ? 4 : level == 5 ? 3 : 2;
   if (level != 1 && level != 5 && level != 6) {
-    rules.tell(s.at("level").place, fmt::format("'level' is {}; expected 1, 5 or 6", level));
-  } else if (disks < fewest) {
-    rules.tell(group.place, fmt::format("RAID-{} needs {} disks; group '{}' has {}", level, fewest,
-                                        group.name, disks));
+    validator.report(s.at("level").span, fmt::format("'level' is {}; expected 1, 5 or 6", level));
+  } else if (disks < min_disks) {
+    validator.report(group.location, fmt::format("RAID-{} needs {} disks; group '{}' has {}", level,
+                                                 min_disks, group.name, disks));
   }
 }
 
-void check_disks(const Rules& rules) {
-  const Settings& s = rules.settings();
-  const GroupFacts& group = rules.group();
-  disks_fit(rules);
-  const bool refused = s.has_refused("read_errors") || s.has_refused("disk_size");
-  if (!refused && s.has("read_errors") != s.has("disk_size")) {
-    rules.tell(s.at(s.has("read_errors") ? "read_errors" : "disk_size"),
-               "'read_errors' and 'disk_size' go together",
-               "write read_errors: 1e-15 and disk_size: 4TB");
+void check_raid(const GroupValidator& validator) {
+  const Settings& s = validator.settings();
+  const GroupFacts& group = validator.group();
+  check_disk_count(validator);
+  const bool was_rejected = s.is_invalid("read_errors") || s.is_invalid("disk_size");
+  if (!was_rejected && s.has("read_errors") != s.has("disk_size")) {
+    validator.report(s.at(s.has("read_errors") ? "read_errors" : "disk_size"),
+                     "'read_errors' and 'disk_size' go together",
+                     "write read_errors: 1e-15 and disk_size: 4TB");
   }
-  if (s.given("detection") && s.chosen("detection") != "perfect") {
-    rules.tell(s.at("detection"),
-               fmt::format("'detection: {}' has no effect: a RAID controller knows its disks",
-                           s.chosen("detection")));
+  if (s.is_explicit("detection") && s.chosen_key("detection") != "perfect") {
+    validator.report(s.at("detection"),
+                     fmt::format("'detection: {}' has no effect: a RAID controller knows its disks",
+                                 s.chosen_key("detection")));
   }
   for (const MemberFacts& disk : group.members) {
     if (disk.is_group()) {
-      rules.tell(s.at("members").place,
-                 fmt::format("group '{}' is a member of the RAID group '{}'; expected components",
-                             disk.name, group.name));
-    } else if (!disk.data_may_go()) {
-      rules.tell(s.at("members").place,
-                 fmt::format("'{}' never loses data, so there is nothing to rebuild in group '{}'",
-                             disk.name, group.name),
-                 hint_of_lost_data(group));
-      break;  // one is enough
-    } else if (!disk.also_in.empty()) {
-      rules.tell(group.place,
-                 fmt::format("'{}' is in the RAID group '{}' already", disk.name, disk.also_in));
+      validator.report(
+          s.at("members").span,
+          fmt::format("group '{}' is a member of the RAID group '{}'; expected components",
+                      disk.name, group.name));
+    } else if (!disk.can_lose_data()) {
+      validator.report(
+          s.at("members").span,
+          fmt::format("'{}' never loses data, so there is nothing to rebuild in group '{}'",
+                      disk.name, group.name),
+          destroys_data_hint(group));
+      break;  // one error is enough
+    } else if (!disk.earlier_group.empty()) {
+      validator.report(group.location, fmt::format("'{}' is in the RAID group '{}' already",
+                                                   disk.name, disk.earlier_group));
       break;
     }
   }
 }
 
-GroupStructure structure_of_disks(const GroupFacts& group) {
+GroupStructure raid_structure(const GroupFacts& group) {
   const Settings& s = *group.settings;
   const double disks = static_cast<double>(group.members.size());
   const double level = s.number_or("level", 0);
-  const double holding = s.has("parity") ? disks - s.number("parity")
-                         : level == 1    ? 1.0
-                                         : disks - (level == 5 ? 1.0 : 2.0);
-  const auto need = static_cast<std::size_t>(std::max(s.number_or("need", 1), holding));
-  GroupStructure found{need, need, {}, {"lost data takes time to be rebuilt"}};
+  const double data_disks = s.has("parity") ? disks - s.number("parity")
+                            : level == 1    ? 1.0
+                                            : disks - (level == 5 ? 1.0 : 2.0);
+  const auto min_healthy = static_cast<std::size_t>(std::max(s.number_or("need", 1), data_disks));
+  GroupStructure structure{min_healthy, min_healthy, {}, {"lost data takes time to be rebuilt"}};
   if (s.number_or("read_errors", 0.0) > 0) {
-    found.other_causes.emplace_back("a rebuild may meet a read error");
+    structure.unmodelled_causes.emplace_back("a rebuild may meet a read error");
   }
-  return found;
+  return structure;
 }
 
-std::vector<Parameter> disk_keys() {
-  Parameter errors = parameter(
-      "read_errors", Type::number,
+std::vector<Parameter> raid_keys() {
+  Parameter read_errors = parameter(
+      "read_errors", ValueType::number,
       "Number of unrecoverable read errors per bit, as in data sheets of disks: 1e-15. A rebuild "
       "that meets one when no redundancy is left loses the data. It needs `disk_size`.");
-  errors.high = 1.0;
-  errors.high_open = errors.low_open = true;
+  read_errors.max = 1.0;
+  read_errors.max_exclusive = read_errors.min_exclusive = true;
   std::vector<Parameter> keys = group_keys();
   for (const Parameter& key :
        {count("level", 6, "", "",
@@ -280,18 +288,18 @@ std::vector<Parameter> disk_keys() {
         count("need", 1e6, "", "",
               "Number of members that must hold their share for the data to be read or written "
               "(Ceph: `min_size`). Default: as many as hold the data."),
-        law_of_time("rebuild",
+        random_time("rebuild",
                     "Time from the replacement of a disk until it holds its share again.")
-            .needed(),
-        law_of_time("restore",
+            .required(),
+        random_time("restore",
                     "Duration of a restore from backup. The restore begins once all disks are "
                     "available.")
-            .needed()
-            .for_crews(),
-        word("rebuilds", {"parallel", "one_at_a_time"},
-             "Whether several lost disks are rebuilt at once, or in the order of `members`.")
+            .required()
+            .allow_crew(),
+        keyword("rebuilds", {"parallel", "one_at_a_time"},
+                "Whether several lost disks are rebuilt at once, or in the order of `members`.")
             .by_default("parallel", "a disk is filled as soon as it is replaced"),
-        errors,
+        read_errors,
         quantity("disk_size", Dimension::size,
                  "Amount of data that a rebuild reads from each disk that it needs.")
             .above_zero()}) {
@@ -304,20 +312,20 @@ std::vector<Parameter> disk_keys() {
 
 Policy raid_policy() {
   Policy policy;
-  policy.record = {
+  policy.schema = {
       "raid",
       "Disks that hold one another's data. A failure mode with `destroys_data` loses what a member "
       "stores, and the member is rebuilt from the others once it is back. If more members are lost "
       "than the level tolerates, the data is gone until it is restored.",
-      disk_keys()};
-  policy.record.exactly_one_of = {{"level", "parity"}};
-  policy.counts = {"need"};
-  policy.stores_data = policy.members_may_leave = true;
-  policy.prepare = prepare_disks;
-  policy.react = react_disks;
-  policy.check = check_disks;
-  policy.structure = structure_of_disks;
-  policy.alike = [](const CompiledGroup&, const Settings& settings) {
+      raid_keys()};
+  policy.schema.exactly_one_of = {{"level", "parity"}};
+  policy.member_count_keys = {"need"};
+  policy.stores_data = policy.allows_maintenance = true;
+  policy.prepare = prepare_raid;
+  policy.add_reactions = add_raid_reaction;
+  policy.validate = check_raid;
+  policy.compute_structure = raid_structure;
+  policy.has_symmetric_members = [](const CompiledGroup&, const Settings& settings) {
     return settings.text("rebuilds") == "parallel";
   };
   return policy;

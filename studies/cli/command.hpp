@@ -1,4 +1,7 @@
-// Commands and their options. The library that parses them is included in command.cpp alone.
+// Commands and their options: a thin wrapper around CLI11, which only command.cpp includes.
+//
+// This folder is the `nines` program. Start at main.cpp, which registers the commands. Each command
+// has a file of its own, such as run.cpp; options.hpp holds the options that they share.
 #pragma once
 
 #include <cstdint>
@@ -16,82 +19,81 @@ class Option;
 
 namespace nines::cli {
 
-inline constexpr const char* kBareFlag = "true";
+/// The value stored for a flag such as `--check` when no percentage follows it.
+inline constexpr const char* kFlagWithoutValue = "true";
 
-/// What a command says of itself: for completions and the manual page.
-struct CommandText {
+/// Description of a command, from which shell completions and the manual page are generated.
+struct CommandInfo {
   struct Argument {
-    std::vector<std::string> names;   ///< "--output", "-o"; of a positional one "file"
-    std::string value;                ///< "TEXT"; empty: a flag
-    std::vector<std::string> one_of;  ///< the words that it takes; empty: any
+    std::vector<std::string> names;    ///< e.g. "--output", "-o"; if positional, e.g. "file"
+    std::string value_name;            ///< placeholder such as "TEXT"; empty for a flag
+    std::vector<std::string> choices;  ///< allowed values; empty if any value is allowed
     std::string help;
-    bool positional = false;
-    bool repeats = false;
+    bool is_positional = false;
+    bool is_repeatable = false;
   };
   std::string name;
   std::string help;
   std::string footer;
   std::vector<Argument> arguments;
-  std::vector<CommandText> commands;
+  std::vector<CommandInfo> subcommands;
 };
 
-/// An option of a command, to be restricted.
+/// Handle to a registered option, used to add constraints to it.
 class Option {
  public:
   explicit Option(CLI::Option* option) : option_(option) {}
   Option& required();
-  Option& between(int low, int high);
-  Option& between(unsigned low, unsigned high);
-  Option& between(std::uint64_t low, std::uint64_t high);
-  Option& one_of(std::vector<std::string> words);
-  Option& excludes(const std::string& other);
-  Option& needs(const std::string& other);
-  /// Of one that repeats: each time it takes one word, as it stands.
-  Option& one_each();
-  /// May be given without a value.
-  Option& value_optional();
-  bool given() const;
+  Option& in_range(int low, int high);
+  Option& in_range(unsigned low, unsigned high);
+  Option& in_range(std::uint64_t low, std::uint64_t high);
+  Option& one_of(std::vector<std::string> choices);
+  Option& excludes(const std::string& other_option);
+  Option& requires_option(const std::string& other_option);
+  /// Makes a repeatable option take exactly one value each time that it appears.
+  Option& one_value_each();
+  Option& allow_missing_value();
+  bool was_given() const;
 
  private:
   CLI::Option* option_;
 };
 
-/// A command, or a command of a command. What it writes to must outlive the parsing.
+/// A command or subcommand. The variables bound to its options must outlive the parsing.
 class Command {
  public:
   Command(CLI::App* app, int* exit_code) : app_(app), exit_code_(exit_code) {}
 
-  /// A command that comes after this one's name.
-  Command command(const std::string& name, const std::string& help);
-  /// One of its commands must follow.
-  void require_command();
-  /// Stands at the end of --help: examples.
-  void footer(const std::string& text);
-  /// This command as it is now, with all of its commands.
-  CommandText text() const;
+  Command add_subcommand(const std::string& name, const std::string& help);
+  void require_subcommand();
+  /// Sets the text at the end of `--help`, usually examples.
+  void set_footer(const std::string& text);
+  /// Returns a description of this command and of the subcommands added so far.
+  CommandInfo info() const;
 
-  Option flag(const std::string& name, bool& value, const std::string& help);
-  /// A flag that a percentage may follow: `--check`, `--check 95%`. Without one `share` is
-  /// `kBareFlag`.
-  Option flag(const std::string& name, std::string& share, const std::string& help);
-  Option option(const std::string& name, std::string& value, const std::string& help);
-  Option option(const std::string& name, std::vector<std::string>& values, const std::string& help);
-  Option option(const std::string& name, int& value, const std::string& help);
-  Option option(const std::string& name, unsigned& value, const std::string& help);
-  Option option(const std::string& name, std::uint64_t& value, const std::string& help);
-  /// `take` gets the word.
-  Option option(const std::string& name, const std::function<void(const std::string&)>& take,
-                const std::string& help);
+  Option add_flag(const std::string& name, bool& value, const std::string& help);
+  /// Adds a flag with an optional percentage: `--check` or `--check 95%`. If the flag is given
+  /// alone, `percentage` is set to `kFlagWithoutValue`.
+  Option add_flag(const std::string& name, std::string& percentage, const std::string& help);
+  Option add_option(const std::string& name, std::string& value, const std::string& help);
+  Option add_option(const std::string& name, std::vector<std::string>& values,
+                    const std::string& help);
+  Option add_option(const std::string& name, int& value, const std::string& help);
+  Option add_option(const std::string& name, unsigned& value, const std::string& help);
+  Option add_option(const std::string& name, std::uint64_t& value, const std::string& help);
+  Option add_option(const std::string& name,
+                    const std::function<void(const std::string&)>& on_value,
+                    const std::string& help);
 
-  /// What the command does, once all is parsed. It returns the exit code.
-  void action(std::function<int()> run);
+  /// Sets the function to call after parsing. Its result becomes the exit code.
+  void set_action(std::function<int()> run);
 
  private:
   CLI::App* app_;
   int* exit_code_;
 };
 
-/// The whole command line of a program.
+/// The parser of a program's command line. Owns all commands and options.
 class CommandLine {
  public:
   CommandLine(const std::string& name, const std::string& help, const std::string& version);
@@ -99,10 +101,9 @@ class CommandLine {
   CommandLine(const CommandLine&) = delete;
   CommandLine& operator=(const CommandLine&) = delete;
 
-  /// The program itself, to which commands are added.
-  Command program();
-  /// Parses the words, runs the command that they name, and returns its exit code. Throws
-  /// UsageError if a word is wrong, with the nearest right one.
+  Command root_command();
+  /// Parses the arguments, runs the selected command and returns its exit code. Throws `UsageError`
+  /// for an invalid argument, suggesting the closest valid name if there is one.
   int run(int argc, char** argv);
 
  private:

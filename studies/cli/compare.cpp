@@ -1,4 +1,4 @@
-// nines compare: designs side by side, under common luck.
+// `nines compare`: simulates several designs side by side with common random numbers.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -19,174 +19,194 @@ namespace {
 struct CompareOptions {
   std::vector<std::string> files;
   WhatIf what_if;
-  std::uint64_t runs = 0;  ///< 0: not given
-  bool plain = false;
+  std::uint64_t runs = 0;  ///< 0 if `--runs` was not given
+  bool plain_runs_only = false;
   std::string horizon;
   std::string seed = "1";
   std::string confidence = "95%";
   unsigned threads = 0;
   bool markdown = false;
-  std::string check;  ///< empty: not asked for
-  Look look;
+  std::string check_tolerance;  ///< value of `--check`; empty if not given
+  report::OutputOptions output;
 };
 
-/// What is compared, and what was to be.
-struct Candidates {
+/// The designs to compare. The first three vectors are parallel and hold only the valid designs.
+struct LoadedDesigns {
   std::vector<std::string> files;
-  std::vector<PreparedPtr> topologies;
-  std::vector<Design> designs;
-  std::vector<NotCompared> others;
+  std::vector<PreparedTopologyPtr> topologies;
+  std::vector<DesignToCompare> designs;
+  std::vector<report::SkippedDesign> invalid_designs;
 };
 
-/// The name says enough, unless another has it, too.
-std::string name_of(const std::vector<PreparedPtr>& topologies,
-                    const std::vector<std::string>& files, std::size_t i) {
-  const auto alike = [&](const PreparedPtr& other) { return other->name == topologies[i]->name; };
-  const bool one = std::ranges::count_if(topologies, alike) == 1;
-  const auto again = std::count(files.begin(), files.begin() + static_cast<long>(i), files[i]);
-  const std::string name = one ? topologies[i]->name : files[i];
-  return again > 0 ? fmt::format("{} ({})", name, again + 1) : name;
+/// Returns the name of topology `i`, or its file name if another topology has the same name. A file
+/// that is listed again gets a suffix such as " (2)".
+std::string design_name(const std::vector<PreparedTopologyPtr>& topologies,
+                        const std::vector<std::string>& files, std::size_t i) {
+  const auto has_same_name = [&](const PreparedTopologyPtr& other) {
+    return other->name == topologies[i]->name;
+  };
+  const bool is_unique = std::ranges::count_if(topologies, has_same_name) == 1;
+  const auto earlier_uses =
+      std::count(files.begin(), files.begin() + static_cast<long>(i), files[i]);
+  const std::string name = is_unique ? topologies[i]->name : files[i];
+  return earlier_uses > 0 ? fmt::format("{} ({})", name, earlier_uses + 1) : name;
 }
 
-/// As in a study, a file with errors leaves the others as they are. Changes concern all files; a
-/// single one is compared with what they make of it.
-Candidates load_all(const std::vector<std::string>& given, const WhatIf& what_if) {
-  Candidates all;
-  const bool alone = given.size() == 1;
+/// Loads the files and applies `what_if` to each. A single file gives two designs: without and with
+/// the changes. A file with errors goes to `invalid_designs` and does not stop the others.
+LoadedDesigns load_designs(const std::vector<std::string>& given_files, const WhatIf& what_if) {
+  LoadedDesigns inputs;
+  const bool is_single_file = given_files.size() == 1;
   const std::vector<std::string> files =
-      alone ? std::vector{given[0], std::string("changed")} : given;
-  const std::optional<Loaded> first = alone ? std::optional(load_and_say(given[0])) : std::nullopt;
-  for (std::size_t i = 0; i < files.size() && (!first || first->topology); ++i) {
-    const Loaded loaded = !alone   ? load_and_say(files[i], what_if)
-                          : i == 0 ? *first
-                                   : change_and_say(*first, what_if);
+      is_single_file ? std::vector{given_files[0], std::string("changed")} : given_files;
+  const std::optional<LoadResult> original =
+      is_single_file ? std::optional(load_and_report(given_files[0])) : std::nullopt;
+  for (std::size_t i = 0; i < files.size() && (!original || original->topology); ++i) {
+    const LoadResult loaded = !is_single_file ? load_and_report(files[i], what_if)
+                              : i == 0        ? *original
+                                              : apply_and_report(*original, what_if);
     if (!loaded.topology) {
-      all.others.push_back({i, files[i], why_invalid(loaded)});
+      inputs.invalid_designs.push_back({i, files[i], summarise_errors(loaded)});
       continue;
     }
-    all.files.push_back(files[i]);
-    all.topologies.push_back(loaded.topology);
+    inputs.files.push_back(files[i]);
+    inputs.topologies.push_back(loaded.topology);
   }
-  for (std::size_t i = 0; i < all.topologies.size(); ++i) {
-    all.designs.push_back({name_of(all.topologies, all.files, i), &all.topologies[i]->system(),
-                           all.topologies[i].get()});
+  for (std::size_t i = 0; i < inputs.topologies.size(); ++i) {
+    inputs.designs.push_back({design_name(inputs.topologies, inputs.files, i),
+                              &inputs.topologies[i]->system(), inputs.topologies[i].get()});
   }
-  return all;
+  return inputs;
 }
 
-bool has_one_currency(const Candidates& all) {
+bool has_one_currency(const LoadedDesigns& inputs) {
   std::string currency;
-  for (std::size_t i = 0; i < all.topologies.size(); ++i) {
-    const std::string& its = all.topologies[i]->costs.currency;
-    if (currency.empty()) currency = its;
-    if (its.empty() || its == currency) continue;
-    say("nines: {} has prices in {}, those before it in {}\nhint: nothing is converted: "
+  for (std::size_t i = 0; i < inputs.topologies.size(); ++i) {
+    const std::string& design_currency = inputs.topologies[i]->costs.currency;
+    if (currency.empty()) currency = design_currency;
+    if (design_currency.empty() || design_currency == currency) continue;
+    report::print_stderr(
+        "nines: {} has prices in {}, those before it in {}\nhint: nothing is converted: "
         "write all prices in one currency\n",
-        all.files[i], its, currency);
+        inputs.files[i], design_currency, currency);
     return false;
   }
   return true;
 }
 
-void warn_of_missing(const Candidates& all) {
-  for (std::size_t i = 1; i < all.topologies.size(); ++i) {
-    for (const std::string& name : missing_services(*all.topologies[0], *all.topologies[i])) {
-      say("warning: {} has no service '{}' to compare with that of {}\n", all.designs[i].name, name,
-          all.designs[0].name);
+void warn_of_missing_services(const LoadedDesigns& inputs) {
+  for (std::size_t i = 1; i < inputs.topologies.size(); ++i) {
+    for (const std::string& name : missing_services(*inputs.topologies[0], *inputs.topologies[i])) {
+      report::print_stderr("warning: {} has no service '{}' to compare with that of {}\n",
+                           inputs.designs[i].name, name, inputs.designs[0].name);
     }
   }
 }
 
-Campaign campaign_of(const CompareOptions& options, const Topology& first) {
-  Campaign campaign = campaign_for(first);
-  campaign.questions = {};  // objectives are each topology's own: `nines run` judges them
+Campaign make_campaign(const CompareOptions& options, const Topology& first) {
+  Campaign campaign = default_campaign(first);
+  campaign.measure_options = {};  // objectives differ by topology; `nines run` checks them
   if (options.runs != 0) campaign.runs = options.runs;
-  if (options.runs == 0 && !options.plain) campaign.sampling = Sampling::with_rare_events;
-  campaign.seed = seed_option(options.seed);
+  if (options.runs == 0 && !options.plain_runs_only) campaign.sampling = Sampling::with_rare_events;
+  campaign.seed = parse_seed_option(options.seed);
   campaign.threads = options.threads;
-  campaign.confidence = fraction_option("--confidence", options.confidence);
-  campaign.interrupted = &interrupted();
+  campaign.confidence = parse_fraction_option("--confidence", options.confidence);
+  campaign.interrupted = &interrupt_flag();
   if (!options.horizon.empty()) {
-    campaign.horizon_s = duration_option("--horizon", options.horizon);
+    campaign.horizon_s = parse_duration_option("--horizon", options.horizon);
   }
   return campaign;
 }
 
-/// By what share a design may be worse than the first.
-std::optional<double> tolerance_of(const CompareOptions& options) {
-  if (options.check.empty()) return std::nullopt;
-  if (options.check == kBareFlag) return 0.1;
-  const std::optional<double> share = parse_quantity(options.check, Dimension::fraction).value;
-  if (share) return share;
-  throw UsageError(fmt::format("--check is \"{}\"; expected a percentage\nhint: write --check 10%",
-                               options.check));
+/// Returns the fraction by which a design may be worse than the first; nullopt without `--check`.
+std::optional<double> parse_tolerance(const CompareOptions& options) {
+  if (options.check_tolerance.empty()) return std::nullopt;
+  if (options.check_tolerance == kFlagWithoutValue) return 0.1;
+  const std::optional<double> tolerance =
+      parse_quantity(options.check_tolerance, Dimension::fraction).value;
+  if (tolerance) return tolerance;
+  throw report::UsageError(
+      fmt::format("--check is \"{}\"; expected a percentage\nhint: write --check 10%",
+                  options.check_tolerance));
 }
 
-int compare_files(const CompareOptions& options) {
-  const std::optional<double> tolerance = tolerance_of(options);
+int execute_compare(const CompareOptions& options) {
+  const std::optional<double> tolerance = parse_tolerance(options);
   if (options.files.size() < 2 && options.what_if.empty())
-    throw UsageError("compare: expected two topologies or more, or one with --set or --without");
-  const Candidates all = load_all(options.files, options.what_if);
-  if (all.designs.size() < 2) {
-    say("Nothing is compared: fewer than two topologies work.\n");
+    throw report::UsageError(
+        "compare: expected two topologies or more, or one with --set or --without");
+  const LoadedDesigns inputs = load_designs(options.files, options.what_if);
+  if (inputs.designs.size() < 2) {
+    report::print_stderr("Nothing is compared: fewer than two topologies work.\n");
     return kBadInput;
   }
-  if (!has_one_currency(all)) return kBadInput;
-  warn_of_missing(all);
-  const Campaign campaign = campaign_of(options, *all.topologies[0]);
-  StatusLine status(options.look);
-  Comparison comparison = compare(all.designs, campaign, [&](double share) {
-    take_time_to_stop();
-    status.show(fmt::format("{} topologies", all.designs.size()), share);
+  if (!has_one_currency(inputs)) return kBadInput;
+  warn_of_missing_services(inputs);
+  const Campaign campaign = make_campaign(options, *inputs.topologies[0]);
+  StatusLine status(options.output);
+  Comparison comparison = compare_designs(inputs.designs, campaign, [&](double fraction_done) {
+    enable_graceful_stop();
+    status.show(fmt::format("{} topologies", inputs.designs.size()), fraction_done);
   });
   status.clear();
   if (comparison.designs.front().outcome.summary.runs == 0) {
-    say("Stopped before each topology had had {} runs: nothing is compared.\n", kRunsPerBlock);
+    report::print_stderr("Stopped before each topology had had {} runs: nothing is compared.\n",
+                         kRunsPerBlock);
     return interrupted_exit_code();
   }
-  write_output(
-      "-", options.markdown    ? comparison_markdown(comparison, all.others, campaign, tolerance)
-           : options.look.json ? comparison_json(comparison, all.others, campaign, interrupted_by())
-           : options.look.csv || options.look.table
-               ? comparison_csv(comparison, options.look.table)
-               : comparison_text(comparison, all.others, campaign, Paint(options.look)));
+  report::write_output(
+      "-",
+      options.markdown
+          ? report::comparison_markdown(comparison, inputs.invalid_designs, campaign, tolerance)
+      : options.output.json
+          ? report::comparison_json(comparison, inputs.invalid_designs, campaign, stop_reason())
+      : options.output.csv || options.output.dataframe_csv
+          ? report::comparison_csv(comparison, options.output.dataframe_csv)
+          : report::comparison_text(comparison, inputs.invalid_designs, campaign,
+                                    report::AnsiStyle(options.output)));
   if (!tolerance || interrupted_exit_code() != 0) return interrupted_exit_code();
-  const std::vector<std::string> worse = regressions(comparison, all.others, *tolerance);
-  for (const std::string& sentence : worse) say("--check: {}\n", sentence);
-  return worse.empty() ? kDone : kAnswerIsNo;
+  const std::vector<std::string> regression_messages =
+      report::find_regressions(comparison, inputs.invalid_designs, *tolerance);
+  for (const std::string& message : regression_messages)
+    report::print_stderr("--check: {}\n", message);
+  return regression_messages.empty() ? kSuccess : kCheckFailed;
 }
 
 }  // namespace
 
-void add_compare(Command& program) {
+void add_compare_command(Command& program) {
   auto options = std::make_shared<CompareOptions>();
-  Command command = program.command("compare", "Compare topologies under the same random failures");
-  command.footer(
+  Command command =
+      program.add_subcommand("compare", "Compare topologies under the same random failures");
+  command.set_footer(
       "Components of equal name fail at the same times in all of them: few runs show a "
       "difference.\n"
       "Example:\n  nines compare active-standby active-active\n"
       "  nines compare web-shop --without web-4\n");
-  command.option("files", options->files, "Topologies: files, or names of the library").required();
-  add_what_if(command, options->what_if);
+  command.add_option("files", options->files, "Topologies: files, or names of the library")
+      .required();
+  add_what_if_options(command, options->what_if);
   command
-      .option("--runs", options->runs, "Number of runs of each topology (10,000), in blocks of 64")
-      .between(std::uint64_t{1280}, std::uint64_t{0xC0000000});
-  command.option("--horizon", options->horizon, "Length of each run (1y)");
-  command.option("--seed", options->seed, "Seed of the random numbers (1)");
-  add_threads(command, options->threads);
-  add_plain(command, options->plain);
-  command.option("--confidence", options->confidence, "Confidence of the intervals (95%)");
-  add_look(command, options->look, "the differences");
-  add_table(command, options->look);
-  command.flag("--markdown", options->markdown, "Print a summary for a pull request")
+      .add_option("--runs", options->runs,
+                  "Number of runs of each topology (10,000), in blocks of 64")
+      .in_range(std::uint64_t{1280}, std::uint64_t{0xC0000000});
+  command.add_option("--horizon", options->horizon, "Length of each run (1y)");
+  command.add_option("--seed", options->seed, "Seed of the random numbers (1)");
+  add_threads_option(command, options->threads);
+  add_plain_flag(command, options->plain_runs_only);
+  command.add_option("--confidence", options->confidence, "Confidence of the intervals (95%)");
+  add_output_options(command, options->output, "the differences");
+  add_table_flag(command, options->output);
+  command.add_flag("--markdown", options->markdown, "Print a summary for a pull request")
       .excludes("--json")
       .excludes("--csv")
       .excludes("--table");
-  command.flag("--check", options->check,
-               "Exit with 1 if a topology is surely more than 10% worse than the first; --check "
-               "25%: more than that");
-  add_time_limit(command);
-  command.action([options] { return compare_files(*options); });
+  command.add_flag(
+      "--check", options->check_tolerance,
+      "Exit with 1 if a topology is surely more than 10% worse than the first; --check "
+      "25%: more than that");
+  add_time_limit_option(command);
+  command.set_action([options] { return execute_compare(*options); });
 }
 
 }  // namespace nines::cli

@@ -12,9 +12,9 @@
 namespace nines::cli {
 namespace {
 
-using Argument = CommandText::Argument;
+using Argument = CommandInfo::Argument;
 
-const Argument* option_of(const CommandText& command, const std::string& word) {
+const Argument* find_option(const CommandInfo& command, const std::string& word) {
   for (const Argument& argument : command.arguments) {
     const auto& names = argument.names;
     if (std::find(names.begin(), names.end(), word) != names.end()) return &argument;
@@ -22,75 +22,76 @@ const Argument* option_of(const CommandText& command, const std::string& word) {
   return nullptr;
 }
 
-/// Where a word stands: the command before it, its number among the positional arguments of that
-/// command, and the option whose value it is.
-struct Where {
-  const CommandText* command;
-  std::size_t positional = 0;
-  const Argument* value_of = nullptr;
+/// The context of the word being completed: its command, its index among that command's positional
+/// arguments, and the option that expects it as a value (null if none).
+struct CursorContext {
+  const CommandInfo* command;
+  std::size_t positional_index = 0;
+  const Argument* pending_option = nullptr;
 };
 
-Where place_after(const CommandText& program, const std::vector<std::string>& words) {
-  Where place{&program};
+CursorContext find_cursor_context(const CommandInfo& program,
+                                  const std::vector<std::string>& words) {
+  CursorContext cursor{&program};
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
-    if (place.value_of != nullptr) {
-      place.value_of = nullptr;
+    if (cursor.pending_option != nullptr) {
+      cursor.pending_option = nullptr;
       continue;
     }
     if (words[i].starts_with("-")) {
-      const Argument* option = option_of(*place.command, words[i]);
-      if (option != nullptr && !option->value.empty()) place.value_of = option;
+      const Argument* option = find_option(*cursor.command, words[i]);
+      if (option != nullptr && !option->value_name.empty()) cursor.pending_option = option;
       continue;
     }
-    const auto& commands = place.command->commands;
-    const auto next = std::find_if(commands.begin(), commands.end(),
-                                   [&](const CommandText& c) { return c.name == words[i]; });
-    if (next != commands.end()) {
-      place = {&*next};
+    const auto& subcommands = cursor.command->subcommands;
+    const auto subcommand = std::find_if(subcommands.begin(), subcommands.end(),
+                                         [&](const CommandInfo& c) { return c.name == words[i]; });
+    if (subcommand != subcommands.end()) {
+      cursor = {&*subcommand};
     } else {
-      ++place.positional;
+      ++cursor.positional_index;
     }
   }
-  return place;
+  return cursor;
 }
 
-/// The argument that is the n-th positional one; the last may take several.
-const Argument* positional_of(const CommandText& command, std::size_t n) {
+/// Returns positional argument `n` (from 0), or null. A repeatable last argument takes the rest.
+const Argument* find_positional(const CommandInfo& command, std::size_t n) {
   const Argument* last = nullptr;
   for (const Argument& argument : command.arguments) {
-    if (!argument.positional) continue;
+    if (!argument.is_positional) continue;
     last = &argument;
     if (n-- == 0) return last;
   }
-  return last != nullptr && last->repeats ? last : nullptr;
+  return last != nullptr && last->is_repeatable ? last : nullptr;
 }
 
 }  // namespace
 
-std::vector<std::string> completions(const CommandText& program,
-                                     const std::vector<std::string>& words) {
-  const std::string begun = words.empty() ? "" : words.back();
-  const Where place = place_after(program, words);
+std::vector<std::string> list_completions(const CommandInfo& program,
+                                          const std::vector<std::string>& words) {
+  const std::string prefix = words.empty() ? "" : words.back();
+  const CursorContext cursor = find_cursor_context(program, words);
   std::vector<std::string> out;
   const auto offer = [&](const std::string& word, const std::string& help) {
-    if (word.starts_with(begun)) out.push_back(help.empty() ? word : word + "\t" + help);
+    if (word.starts_with(prefix)) out.push_back(help.empty() ? word : word + "\t" + help);
   };
-  if (place.value_of != nullptr) {
-    for (const std::string& word : place.value_of->one_of) offer(word, "");
+  if (cursor.pending_option != nullptr) {
+    for (const std::string& word : cursor.pending_option->choices) offer(word, "");
     if (out.empty()) out.emplace_back(":files");
     return out;
   }
-  if (begun.starts_with("-")) {
-    for (const Argument& argument : place.command->arguments) {
-      if (!argument.positional) offer(argument.names.front(), argument.help);
+  if (prefix.starts_with("-")) {
+    for (const Argument& argument : cursor.command->arguments) {
+      if (!argument.is_positional) offer(argument.names.front(), argument.help);
     }
     return out;
   }
-  for (const CommandText& command : place.command->commands) offer(command.name, command.help);
-  const Argument* argument = positional_of(*place.command, place.positional);
+  for (const CommandInfo& command : cursor.command->subcommands) offer(command.name, command.help);
+  const Argument* argument = find_positional(*cursor.command, cursor.positional_index);
   if (argument == nullptr) return out;
-  for (const std::string& word : argument->one_of) offer(word, "");
-  if (!argument->one_of.empty()) return out;
+  for (const std::string& word : argument->choices) offer(word, "");
+  if (!argument->choices.empty()) return out;
   const std::string& name = argument->names.front();
   if (name == "file" || name == "files") {
     for (const std::string& topology : library_names()) offer(topology, "");
@@ -155,27 +156,28 @@ complete -c nines -f -a '(__nines_words)'
 )script";
 }
 
-void add_completion(Command& program) {
+void add_completion_command(Command& program) {
   auto shell = std::make_shared<std::string>();
   auto words = std::make_shared<std::vector<std::string>>();
-  Command command = program.command("completion", "Print the completion script of a shell");
-  command.footer(
+  Command command = program.add_subcommand("completion", "Print the completion script of a shell");
+  command.set_footer(
       "Example:\n"
       "  source <(nines completion bash)\n"
       "  nines completion fish > ~/.config/fish/completions/nines.fish\n");
   command
-      .option("shell", *shell,
-              "Name of the shell. words: complete the words that follow, for these scripts")
+      .add_option("shell", *shell,
+                  "Name of the shell. words: complete the words that follow, for these scripts")
       .required()
       .one_of({"bash", "zsh", "fish", "words"});
-  command.option("begun", *words, "Words of the command line so far");
-  command.action([program, shell, words] {
+  command.add_option("begun", *words, "Words of the command line so far");
+  command.set_action([program, shell, words] {
     if (*shell == "words") {
-      for (const std::string& word : completions(program.text(), *words)) fmt::print("{}\n", word);
+      for (const std::string& word : list_completions(program.info(), *words))
+        fmt::print("{}\n", word);
     } else {
       fmt::print("{}", completion_script(*shell));
     }
-    return int{kDone};
+    return int{kSuccess};
   });
 }
 

@@ -1,5 +1,4 @@
-// Completion of words on the command line, and the manual page: both made of what the commands say
-// of themselves.
+// Shell completion and the manual page, both generated from the commands' help texts.
 #pragma once
 
 #include <string>
@@ -9,15 +8,15 @@
 
 namespace nines::cli {
 
-/// What may stand in place of the last of `words`, those after the name of the program: each with
-/// its help behind a tab. A line ":files" says that a file may stand there, too.
-std::vector<std::string> completions(const CommandText& program,
-                                     const std::vector<std::string>& words);
+/// Returns the completions of the last of `words` (the arguments after the program name). Each is
+/// "word" or "word<TAB>help". The entry ":files" tells the shell to offer file names as well.
+std::vector<std::string> list_completions(const CommandInfo& program,
+                                          const std::vector<std::string>& words);
 
-/// The script that makes a shell (bash, zsh or fish) ask for them.
+/// Returns the script that enables completion in `shell`: "bash", "zsh" or "fish".
 std::string completion_script(const std::string& shell);
 
-/// The manual page nines(1), for man.
-std::string manual_page(const CommandText& program, const std::string& version);
+/// Returns the manual page nines(1) in roff format.
+std::string format_manual_page(const CommandInfo& program, const std::string& version);
 
 }  // namespace nines::cli

@@ -1,205 +1,226 @@
-// nines fit: which law do the lifetimes of a table follow?
+// `nines fit`: fits distributions to a table of observed lifetimes and repair times.
 #include <algorithm>
 #include <cmath>
 #include <memory>
 
 #include "engine/base/text.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/fit/picture.hpp"
+#include "studies/fit/format.hpp"
 #include "studies/fit/table.hpp"
-#include "studies/fit/written.hpp"
 #include "studies/report/output.hpp"
+#include "studies/report/survival_plot.hpp"
 #include "studies/report/text.hpp"
 
 namespace nines::cli {
 namespace {
 
-constexpr std::size_t kMostTableBytes = 100'000'000;
-constexpr std::string_view kRepairs = "time_to_repair";
+constexpr std::size_t kMaxTableBytes = 100'000'000;
+constexpr std::string_view kTimeToRepairKey = "time_to_repair";
 
 struct FitOptions {
   std::string file;
-  TableColumns columns;
+  TableOptions table_options;
   std::string confidence = "95%";
-  std::string svg;
-  Look look;
+  std::string svg_path;
+  report::OutputOptions output;
 };
 
-std::string range(const Estimate& e) {
-  return fmt::format("({} … {})", written(e.low),
-                     std::isinf(e.high) ? "no bound" : written(e.high));
+std::string format_interval(const Estimate& estimate) {
+  return fmt::format("({} … {})", format_fitted_time(estimate.low),
+                     std::isinf(estimate.high) ? "no bound" : format_fitted_time(estimate.high));
 }
 
-/// What a reader should know of the law that is recommended.
-std::string remarks(const Recommended& taken, bool of_repairs, std::size_t running,
-                    double of_ended_s, const Paint& paint) {
+/// Returns notes on the recommended fit: extrapolation beyond the data, and the role of censoring.
+std::string format_caveats(const FitRecommendation& recommendation, bool is_repair_time,
+                           std::size_t censored_count, double uncensored_mean_s,
+                           const report::AnsiStyle& style) {
   std::string out;
-  const auto remark = [&](const std::string& text) { out += "  " + paint.faint(text) + "\n"; };
-  const double mean_s = taken.law->mean_s.value;
-  if (taken.passed_over != nullptr) {
-    remark(
+  const auto add_caveat = [&](const std::string& text) { out += "  " + style.faint(text) + "\n"; };
+  const double mean_s = recommendation.fit->mean_s.value;
+  if (recommendation.rejected_fit != nullptr) {
+    add_caveat(
         fmt::format("{} fits better, but its mean, {}, lies far beyond what was observed: at "
                     "most {}, and a failure every {}",
-                    taken.passed_over->name, written(taken.passed_over->mean_s.value),
-                    written(taken.longest_s), written(taken.observed_mean_s)));
-  } else if (mean_s > 2.0 * taken.observed_mean_s) {
-    remark(fmt::format("in the time that was observed there was a failure every {}",
-                       written(taken.observed_mean_s)));
-  } else if (mean_s > 2.0 * taken.longest_s) {
-    remark(
+                    recommendation.rejected_fit->family,
+                    format_fitted_time(recommendation.rejected_fit->mean_s.value),
+                    format_fitted_time(recommendation.max_observed_s),
+                    format_fitted_time(recommendation.exposure_per_event_s)));
+  } else if (mean_s > 2.0 * recommendation.exposure_per_event_s) {
+    add_caveat(fmt::format("in the time that was observed there was a failure every {}",
+                           format_fitted_time(recommendation.exposure_per_event_s)));
+  } else if (mean_s > 2.0 * recommendation.max_observed_s) {
+    add_caveat(
         fmt::format("the mean lies beyond the longest time observed, {}: it rests on the form of "
                     "the law",
-                    written(taken.longest_s)));
+                    format_fitted_time(recommendation.max_observed_s)));
   }
-  if (running > 0 && of_repairs) {
-    remark(fmt::format("without the incidents that are still open, the mean would be {}",
-                       written(of_ended_s)));
-  } else if (running > 0 && mean_s > of_ended_s) {
-    remark(fmt::format("those that ended alone would say {}: {:.1f} times as many failures",
-                       written(of_ended_s), mean_s / of_ended_s));
+  if (censored_count > 0 && is_repair_time) {
+    add_caveat(fmt::format("without the incidents that are still open, the mean would be {}",
+                           format_fitted_time(uncensored_mean_s)));
+  } else if (censored_count > 0 && mean_s > uncensored_mean_s) {
+    add_caveat(fmt::format("those that ended alone would say {}: {:.1f} times as many failures",
+                           format_fitted_time(uncensored_mean_s), mean_s / uncensored_mean_s));
   }
   return out;
 }
 
-std::string laws_text(const std::string& title, std::string_view key,
-                      const std::vector<Lifetime>& lives, const std::vector<LawFit>& fits,
-                      const Recommended& taken, const Paint& paint) {
-  std::size_t ended = 0;
-  double of_ended_s = 0.0;
-  for (const Lifetime& life : lives) {
-    ended += life.ended ? 1 : 0;
-    of_ended_s += life.ended ? life.time_s : 0.0;
+std::string format_fits(const std::string& title, std::string_view key,
+                        const std::vector<Lifetime>& lifetimes,
+                        const std::vector<DistributionFit>& fits,
+                        const FitRecommendation& recommendation, const report::AnsiStyle& style) {
+  std::size_t uncensored_count = 0;
+  double uncensored_sum_s = 0.0;
+  for (const Lifetime& lifetime : lifetimes) {
+    uncensored_count += lifetime.is_uncensored ? 1 : 0;
+    uncensored_sum_s += lifetime.is_uncensored ? lifetime.time_s : 0.0;
   }
-  std::string out = fmt::format("\n  {}   {} times", paint.bold(title), lives.size());
-  if (ended < lives.size())
-    out += fmt::format(", {} ended, {} not yet", ended, lives.size() - ended);
-  const auto late = std::ranges::count_if(lives, [](const Lifetime& l) { return l.entry_s > 0; });
-  if (late > 0) out += fmt::format(", {} with delayed entry", late);
+  std::string out = fmt::format("\n  {}   {} times", style.bold(title), lifetimes.size());
+  if (uncensored_count < lifetimes.size())
+    out += fmt::format(", {} ended, {} not yet", uncensored_count,
+                       lifetimes.size() - uncensored_count);
+  const auto delayed_entries =
+      std::ranges::count_if(lifetimes, [](const Lifetime& l) { return l.entry_s > 0; });
+  if (delayed_entries > 0) out += fmt::format(", {} with delayed entry", delayed_entries);
   out += "\n";
-  for (const LawFit& fit : fits) {
-    std::string form;
-    if (fit.form_is) {
-      form = fmt::format("{} {:.3g} ({:.3g} … {:.3g})", fit.form, fit.form_is->value,
-                         fit.form_is->low, fit.form_is->high);
+  for (const DistributionFit& fit : fits) {
+    std::string shape_text;
+    if (fit.shape) {
+      shape_text = fmt::format("{} {:.3g} ({:.3g} … {:.3g})", fit.shape_name, fit.shape->value,
+                               fit.shape->low, fit.shape->high);
     }
     out += fmt::format(
-        "  {}  mean {} {}  {}  {}\n", padded(fit.name, 12), padded(written(fit.mean_s.value), 7),
-        padded(range(fit.mean_s), 20), padded(form, 26),
-        paint.faint(&fit == fits.data() ? "fits best"
+        "  {}  mean {} {}  {}  {}\n", report::pad_right(fit.family, 12),
+        report::pad_right(format_fitted_time(fit.mean_s.value), 7),
+        report::pad_right(format_interval(fit.mean_s), 20), report::pad_right(shape_text, 26),
+        style.faint(&fit == fits.data() ? "fits best"
                                         : fmt::format("AIC {:+.1f}", fit.aic - fits[0].aic)));
   }
-  out += fmt::format("\n  write  {}\n", paint.good(fmt::format("{}: {}", key, taken.law->text)));
-  return out + remarks(taken, key == kRepairs, lives.size() - ended,
-                       of_ended_s / static_cast<double>(ended), paint);
+  out += fmt::format("\n  write  {}\n",
+                     style.good(fmt::format("{}: {}", key, recommendation.fit->expression)));
+  return out + format_caveats(recommendation, key == kTimeToRepairKey,
+                              lifetimes.size() - uncensored_count,
+                              uncensored_sum_s / static_cast<double>(uncensored_count), style);
 }
 
-/// The laws of all groups; those with fewer than two failures have none.
-class GroupTexts {
+/// Fits each group of observations, and collects the text to print and the curves to plot. A group
+/// with fewer than two uncensored times gets no fit.
+class FitCollector {
  public:
-  GroupTexts(double confidence, const Paint& paint) : confidence_(confidence), paint_(paint) {}
+  FitCollector(double confidence, const report::AnsiStyle& style)
+      : confidence_(confidence), style_(style) {}
 
-  void add(const std::string& group, const char* title, std::string_view key, const char* usual,
-           const std::vector<Lifetime>& lives) {
-    if (lives.empty()) return;
-    const std::string name = group.empty() ? "" : group + ": ";
-    const auto ended = std::ranges::count_if(lives, &Lifetime::ended);
-    if (ended < 2) {
-      const std::string why =
-          fmt::format("{} of {} times have ended; a law needs two", ended, lives.size());
-      if (first_why_.empty()) first_why_ = name + why;
-      text += fmt::format("\n  {}   {}\n", paint_.bold(name + title), why);
+  void add_group(const std::string& group, const char* title, std::string_view key,
+                 const char* default_family, const std::vector<Lifetime>& lifetimes) {
+    if (lifetimes.empty()) return;
+    const std::string prefix = group.empty() ? "" : group + ": ";
+    const auto uncensored_count = std::ranges::count_if(lifetimes, &Lifetime::is_uncensored);
+    if (uncensored_count < 2) {
+      const std::string reason = fmt::format("{} of {} times have ended; a law needs two",
+                                             uncensored_count, lifetimes.size());
+      if (first_error_.empty()) first_error_ = prefix + reason;
+      formatted_fits += fmt::format("\n  {}   {}\n", style_.bold(prefix + title), reason);
       return;
     }
-    const std::vector<LawFit> fits = fit_laws(lives, confidence_);
-    const Recommended taken = recommended_among(fits, usual, lives);
-    text += laws_text(name + title, key, lives, fits, taken, paint_);
-    some_ = true;
-    // The picture shows repairs only where there is nothing else.
-    if (key == kRepairs && with_lives_) return;
-    with_lives_ = with_lives_ || key != kRepairs;
-    curves.push_back({name + taken.law->name, survival_of(lives), taken.law->law});
+    const std::vector<DistributionFit> fits = fit_distributions(lifetimes, confidence_);
+    const FitRecommendation recommendation = recommend_fit(fits, default_family, lifetimes);
+    formatted_fits += format_fits(prefix + title, key, lifetimes, fits, recommendation, style_);
+    has_fit_ = true;
+    // Repair times are plotted only if no time to failure has been plotted.
+    if (key == kTimeToRepairKey && has_lifetime_curve_) return;
+    has_lifetime_curve_ = has_lifetime_curve_ || key != kTimeToRepairKey;
+    curves.push_back({prefix + recommendation.fit->family, kaplan_meier(lifetimes),
+                      recommendation.fit->distribution});
   }
 
-  /// Throws if there is not one law.
-  void check() const {
-    if (!some_) throw std::invalid_argument(first_why_);
+  void throw_if_no_fit() const {
+    if (!has_fit_) throw std::invalid_argument(first_error_);
   }
 
-  std::string text;
-  std::vector<FittedCurve> curves;
+  std::string formatted_fits;
+  std::vector<report::FittedCurve> curves;
 
  private:
-  bool some_ = false;
-  bool with_lives_ = false;
+  bool has_fit_ = false;
+  bool has_lifetime_curve_ = false;
   double confidence_;
-  const Paint& paint_;
-  std::string first_why_;
+  const report::AnsiStyle& style_;
+  std::string first_error_;
 };
 
-int fit(const FitOptions& options) {
-  TextFile file = read_text_file(options.file, kMostTableBytes);
-  if (file.bytes > kMostTableBytes) {
+int execute_fit(const FitOptions& options) {
+  TextFile file = read_text_file(options.file, kMaxTableBytes);
+  if (file.size_bytes > kMaxTableBytes) {
     throw std::runtime_error(options.file + ": at most 100 MB are read");
   }
-  check_output(options.svg, {options.file});
-  const double confidence = fraction_option("--confidence", options.confidence);
-  const ObservedTable table = read_lifetimes(options.file, std::move(file.text), options.columns);
-  say("{}", render(table.diagnostics, table.source));
+  report::check_output_path(options.svg_path, {options.file});
+  const double confidence = parse_fraction_option("--confidence", options.confidence);
+  const ObservedTable table =
+      read_lifetimes(options.file, std::move(file.text), options.table_options);
+  report::print_stderr("{}", format_diagnostics(table.diagnostics, table.source));
   if (table.groups.empty()) return kBadInput;
-  const Paint paint(options.look);
-  GroupTexts laws(confidence, paint);
+  const report::AnsiStyle style(options.output);
+  FitCollector collector(confidence, style);
   for (const ObservedGroup& group : table.groups) {
-    laws.add(group.name, "time to failure", "time_to_failure", "weibull", group.lives);
-    if (group.repairs.size() > 1 || group.lives.empty()) {
-      laws.add(group.name, "time to repair", kRepairs, "lognormal", group.repairs);
+    collector.add_group(group.name, "time to failure", "time_to_failure", "weibull",
+                        group.lifetimes);
+    if (group.repair_times.size() > 1 || group.lifetimes.empty()) {
+      collector.add_group(group.name, "time to repair", kTimeToRepairKey, "lognormal",
+                          group.repair_times);
     }
   }
-  laws.check();
-  if (!options.svg.empty()) write_output(options.svg, survival_picture(laws.curves));
-  std::string head = fmt::format("{}   {}\n", options.file, table.read_as);
-  if (!table.unused.empty()) head += fmt::format("  not used: {}\n", fmt::join(table.unused, ", "));
-  write_output("-", head + laws.text);
-  return kDone;
+  collector.throw_if_no_fit();
+  if (!options.svg_path.empty())
+    report::write_output(options.svg_path, report::render_survival_plot(collector.curves));
+  std::string header = fmt::format("{}   {}\n", options.file, table.usage_summary);
+  if (!table.unused_columns.empty())
+    header += fmt::format("  not used: {}\n", fmt::join(table.unused_columns, ", "));
+  report::write_output("-", header + collector.formatted_fits);
+  return kSuccess;
 }
 
 }  // namespace
 
-void add_fit(Command& program) {
+void add_fit_command(Command& program) {
   auto options = std::make_shared<FitOptions>();
-  Command command = program.command("fit", "Find the law that observed lifetimes follow");
-  command.footer(
+  Command command = program.add_subcommand("fit", "Find the law that observed lifetimes follow");
+  command.set_footer(
       "Example:\n  nines fit fleet.csv --svg fleet.svg\n"
       "What still runs counts, too: a table says which times have ended.\n");
-  command.option("file", options->file, "Table of lifetimes, as CSV; - for standard input")
+  command.add_option("file", options->file, "Table of lifetimes, as CSV; - for standard input")
       .required();
-  command.option("--time", options->columns.time, "Column with the times (found by its name)");
-  command.option("--status", options->columns.status,
-                 "Column that says failed or running (found by its name)");
-  command.option("--entry", options->columns.entry,
-                 "Column with the age or date at which observation began (found by its name)");
+  command.add_option("--time", options->table_options.time_column,
+                     "Column with the times (found by its name)");
+  command.add_option("--status", options->table_options.status_column,
+                     "Column that says failed or running (found by its name)");
+  command.add_option("--entry", options->table_options.entry_column,
+                     "Column with the age or date at which observation began (found by its name)");
   command
-      .option("--periods", options->columns.periods,
-              "What lies between columns such as from and to (by its length)")
+      .add_option("--periods", options->table_options.period_kind,
+                  "What lies between columns such as from and to (by its length)")
       .one_of({"outages", "lifetimes"});
-  command.option("--by", options->columns.by,
-                 "Column with groups, each of which gets its own laws");
-  command.option(
-      "--until", options->columns.until,
+  command.add_option("--by", options->table_options.group_column,
+                     "Column with groups, each of which gets its own laws");
+  command.add_option(
+      "--until", options->table_options.until_date,
       "Date on which observation ended, for rows without an end (the last of the table)");
-  command.option("--repair", options->columns.repair,
-                 "Column with the times to repair (found by its name)");
-  command.option("--failed", options->columns.failed,
-                 "Words of the status that mean a failure or a closed incident: scrapped,returned");
-  command.option("--unit", options->columns.unit,
-                 "Unit of times that have none: h, d, min; of one column: repair=h");
-  command.option("--decimal", options->columns.decimal, "Decimal mark of the numbers")
+  command.add_option("--repair", options->table_options.repair_column,
+                     "Column with the times to repair (found by its name)");
+  command.add_option(
+      "--failed", options->table_options.failure_words,
+      "Words of the status that mean a failure or a closed incident: scrapped,returned");
+  command.add_option("--unit", options->table_options.time_unit,
+                     "Unit of times that have none: h, d, min; of one column: repair=h");
+  command
+      .add_option("--decimal", options->table_options.decimal_mark, "Decimal mark of the numbers")
       .one_of({".", ","});
-  command.option("--dates", options->columns.dates, "What comes first in dates such as 3/4/2024")
+  command
+      .add_option("--dates", options->table_options.date_order,
+                  "What comes first in dates such as 3/4/2024")
       .one_of({"dmy", "mdy", "ymd"});
-  command.option("--confidence", options->confidence, "Confidence of the intervals (95%)");
-  command.option("--svg", options->svg, "Path of a picture of the survival curves");
-  add_color(command, options->look);
-  command.action([options] { return fit(*options); });
+  command.add_option("--confidence", options->confidence, "Confidence of the intervals (95%)");
+  command.add_option("--svg", options->svg_path, "Path of a picture of the survival curves");
+  add_color_option(command, options->output);
+  command.set_action([options] { return execute_fit(*options); });
 }
 
 }  // namespace nines::cli

@@ -12,23 +12,25 @@
 
 namespace nines::cli {
 
-void expect_on_heap(std::size_t bytes) {
+void reserve_heap(std::size_t bytes) {
 #if defined(__GLIBC__)
-  constexpr std::size_t kLargePage = std::size_t{2} << 20;
-  if (bytes < 4 * kLargePage) return;
-  // The next piece that does not fit makes the heap as long as that. What is told to the allocator
-  // ends its own rule of how large a piece must be to come from elsewhere; so the sizes are given
-  // at which that rule ends (mallopt(3): M_MMAP_THRESHOLD).
-  const auto most_in_heap = static_cast<int>(std::size_t{32} << 20);
-  mallopt(M_MMAP_THRESHOLD, most_in_heap);
-  mallopt(M_TRIM_THRESHOLD, 2 * most_in_heap);
+  constexpr std::size_t kHugePageBytes = std::size_t{2} << 20;
+  if (bytes < 4 * kHugePageBytes) return;
+  // M_TOP_PAD makes the next allocation that does not fit grow the heap by `bytes`. Setting it also
+  // turns off glibc's dynamic mmap and trim thresholds, so set both to the largest values that they
+  // would have reached (mallopt(3), M_MMAP_THRESHOLD).
+  const auto mmap_threshold = static_cast<int>(std::size_t{32} << 20);
+  mallopt(M_MMAP_THRESHOLD, mmap_threshold);
+  mallopt(M_TRIM_THRESHOLD, 2 * mmap_threshold);
   mallopt(M_TOP_PAD, static_cast<int>(std::min<std::size_t>(bytes, 2'000'000'000)));
-  char* const before = static_cast<char*>(sbrk(0));
-  void* volatile piece = std::malloc(most_in_heap / 2);  // else the compiler leaves both out
-  std::free(piece);
-  void* first = before;
-  auto length = static_cast<std::size_t>(static_cast<char*>(sbrk(0)) - before);
-  if (std::align(kLargePage, 1, first, length) != nullptr) madvise(first, length, MADV_HUGEPAGE);
+  char* const old_heap_end = static_cast<char*>(sbrk(0));
+  // volatile, or the compiler removes the malloc and the free
+  void* volatile allocation = std::malloc(mmap_threshold / 2);
+  std::free(allocation);
+  void* start = old_heap_end;
+  auto length = static_cast<std::size_t>(static_cast<char*>(sbrk(0)) - old_heap_end);
+  if (std::align(kHugePageBytes, 1, start, length) != nullptr)
+    madvise(start, length, MADV_HUGEPAGE);
 #endif
 }
 

@@ -1,13 +1,12 @@
-// The heap of the program, where much of it is about to be asked for.
+// Heap tuning, to speed up the loading of large documents.
 #pragma once
 
 #include <cstddef>
 
 namespace nines::cli {
 
-/// So many bytes will come in small pieces. Where the system has large pages (madvise(2)) they come
-/// in those: small ones take a quarter of the time in which a large document is read. Changes speed
-/// and nothing else.
-void expect_on_heap(std::size_t bytes);
+/// Prepares the heap for many small allocations that total `bytes`, using huge pages (madvise(2))
+/// where available. Small pages cost a quarter of a large document's load time. Affects only speed.
+void reserve_heap(std::size_t bytes);
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// nines import: a topology from the configuration of what people run.
+// `nines import`: generates a topology from an HAProxy configuration.
 #include <memory>
 
 #include "studies/cli/options.hpp"
@@ -7,24 +7,25 @@
 
 namespace nines::cli {
 
-void add_import(Command& program) {
-  struct Options {
+void add_import_command(Command& program) {
+  struct ImportOptions {
     std::string file;
-    std::string output;
+    std::string output_path;
   };
-  auto options = std::make_shared<Options>();
-  Command command = program.command("import", "Write a topology from a haproxy.cfg");
-  command.footer("Example:\n  nines import /etc/haproxy/haproxy.cfg --output shop.yaml\n");
-  command.option("file", options->file, "The configuration, or - for standard input").required();
-  command.option("--output,-o", options->output,
-                 "Write the topology there, not to standard output");
-  command.action([options] {
-    check_output(options->output, {options->file});
-    const Imported imported = import_file(options->file);
-    say("{}", render(imported.diagnostics, imported.source));
-    if (imported.topology.empty()) return int{kBadInput};
-    write_output(options->output, imported.topology);
-    return int{kDone};
+  auto options = std::make_shared<ImportOptions>();
+  Command command = program.add_subcommand("import", "Write a topology from a haproxy.cfg");
+  command.set_footer("Example:\n  nines import /etc/haproxy/haproxy.cfg --output shop.yaml\n");
+  command.add_option("file", options->file, "The configuration, or - for standard input")
+      .required();
+  command.add_option("--output,-o", options->output_path,
+                     "Write the topology there, not to standard output");
+  command.set_action([options] {
+    report::check_output_path(options->output_path, {options->file});
+    const ImportResult imported = import_file(options->file);
+    report::print_stderr("{}", format_diagnostics(imported.diagnostics, imported.source));
+    if (imported.topology_yaml.empty()) return int{kBadInput};
+    report::write_output(options->output_path, imported.topology_yaml);
+    return int{kSuccess};
   });
 }
 

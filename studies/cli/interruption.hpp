@@ -1,5 +1,5 @@
-// Ctrl-C, termination, a terminal that closes, a time limit: what stops a command, and how long it
-// may take to write down what it has.
+// Stops a command on SIGINT, SIGTERM, SIGHUP or `--time-limit`. By default the process is forced to
+// exit within a second; a command with partial results to write can ask for more time.
 #pragma once
 
 #include <atomic>
@@ -9,22 +9,21 @@
 
 namespace nines::cli {
 
-/// True once the command was asked to stop. It then writes what it has; a command without results
-/// ends within a second in any case.
-const std::atomic<bool>& interrupted();
-/// 0, or the exit code that belongs to what stopped the command.
+/// Returns the flag that is set once the command has been asked to stop.
+const std::atomic<bool>& interrupt_flag();
+/// Returns 128 + the signal number, `kCouldNotFinish` after the time limit, or 0 if not stopped.
 int interrupted_exit_code();
-/// As JSON names it: "time" or "interrupt".
-std::string interrupted_by();
-void catch_signals();
-/// The work has ended after an interruption, and what is there is being written: no second, but
-/// until somebody asks again.
-void write_what_is_there();
-/// From now on there are results to write, a store to close or other ranks to tell: the program
-/// ends when that is done, or when somebody asks again.
-void take_time_to_stop();
+/// Returns the value of `stopped_by` in JSON output: "time" or "interrupt".
+std::string stop_reason();
+void install_signal_handlers();
+/// Cancels the forced exit if an interruption has already scheduled it, so that partial results can
+/// be written. A second signal still ends the process.
+void cancel_forced_exit();
+/// Disables the forced exit from now on, because there are results to write, a store to close or
+/// MPI ranks to notify. A second signal still ends the process.
+void enable_graceful_stop();
 
-/// Adds --time-limit: the command is then asked to stop, and ends with kCouldNotFinish.
-void add_time_limit(Command& command);
+/// Adds `--time-limit`, which interrupts the command and makes it exit with `kCouldNotFinish`.
+void add_time_limit_option(Command& command);
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// nines lesson: tries a lesson, marks homework, and packs a lesson into one file.
+// `nines lesson`: dry-runs a lesson, grades homework, and packs a lesson into one file.
 #include "studies/cli/lesson.hpp"
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/estimate/rows.hpp"
-#include "studies/report/lesson/words.hpp"
+#include "studies/report/lesson/step_text.hpp"
 #include "studies/report/output.hpp"
 #include "studies/report/text.hpp"
 #include "topologies/language/reader.hpp"
@@ -21,230 +21,250 @@ namespace {
 struct LessonOptions {
   std::string lesson;
   std::vector<std::string> files;
-  unsigned step = 0;  ///< from 1; 0: not given
-  std::string output;
-  Look look;
+  unsigned step_number = 0;  ///< 1-based; 0 if `--step` was not given
+  std::string output_path;
+  report::OutputOptions output;
 };
 
-/// A name that is no file is that of a lesson that comes with nines, or its number.
-std::string lesson_path(const std::string& name) {
+/// Returns `name` if that file exists, else the path of the bundled lesson with that name or
+/// number. An unknown name is returned unchanged.
+std::string resolve_lesson_path(const std::string& name) {
   if (std::filesystem::exists(name)) return name;
-  for (const std::string& path : lesson_paths("en")) {
+  for (const std::string& path : bundled_lesson_paths("en")) {
     const std::string stem = std::filesystem::path(path).stem().string();
     if (stem == name || stem.starts_with(name + "-")) return path;
   }
   return name;
 }
 
-std::string judged(const Paint& paint, bool is_good, const std::string& text) {
-  return is_good ? paint.good("✓") + " " + text : paint.bad("✗") + " " + text;
+std::string with_pass_fail_mark(const report::AnsiStyle& style, bool is_good,
+                                const std::string& text) {
+  return is_good ? style.good("✓") + " " + text : style.bad("✗") + " " + text;
 }
 
-std::string goal_lines(const LessonWords& words, const Marking& marking, const Paint& paint) {
+std::string format_goals(const report::LessonStepText& wording, const Grade& grade,
+                         const report::AnsiStyle& style) {
   std::string out;
-  for (const auto& [text, met] : words.goals(&marking))
-    out += "      " + (met ? judged(paint, *met, text) : "- " + text) + "\n";
+  for (const auto& [text, is_met] : wording.goal_lines(&grade))
+    out += "      " + (is_met ? with_pass_fail_mark(style, *is_met, text) : "- " + text) + "\n";
   return out;
 }
 
-/// Prints what the class will be told in a step. False: the step cannot be taught.
-bool try_step(const LessonStep& step, Language language, const Paint& paint) {
-  const LessonWords words(step, language);
-  const Marking solved = marked_solution(step, interrupted());
-  bool is_good = !solved.seen.is_nothing && (solved.is_right || !step.is_scored());
+/// Prints the question, solution and explanation of a step. Returns false if the step is faulty,
+/// e.g. no answer is correct or the initial design already meets all goals.
+bool dry_run_step(const LessonStep& step, report::Language language,
+                  const report::AnsiStyle& style) {
+  const report::LessonStepText wording(step, language);
+  const Grade solution_grade = grade_solution(step, interrupt_flag());
+  bool is_good = !solution_grade.result.no_failure_injected &&
+                 (solution_grade.is_correct || !step.is_scored());
   std::string out;
-  const auto add = [&](const char* label, const std::string& text) {
+  const auto add_line = [&](const char* label, const std::string& text) {
     if (!text.empty())
-      out += fmt::format("   {:<12}{}\n", label, wrapped(text, 84, std::string(15, ' ')));
+      out += fmt::format("   {:<12}{}\n", label, report::wrap_text(text, 84, std::string(15, ' ')));
   };
-  add("asked", step.question);
-  if (step.deed == Deed::design) {
-    const Marking given = marked(step, {.design = step.design->text}, interrupted());
-    out += "   as it is given\n" + goal_lines(words, given, paint);
-    if (step.other) out += "   the solution\n" + goal_lines(words, solved, paint);
-    is_good = !given.is_right && (solved.is_right || !step.other);
-    add("problem", given.is_right ? "the given design meets all goals already"
-                   : is_good      ? ""
-                                  : "the solution misses a goal");
-    if (!step.other) add("note", "without a 'solution' nothing shows that the goals can be met");
+  add_line("asked", step.question);
+  if (step.action == StepAction::design_exercise) {
+    const Grade initial_grade =
+        grade_attempt(step, {.design_yaml = step.design->yaml}, interrupt_flag());
+    out += "   as it is given\n" + format_goals(wording, initial_grade, style);
+    if (step.second_design)
+      out += "   the solution\n" + format_goals(wording, solution_grade, style);
+    is_good = !initial_grade.is_correct && (solution_grade.is_correct || !step.second_design);
+    add_line("problem", initial_grade.is_correct ? "the given design meets all goals already"
+                        : is_good                ? ""
+                                                 : "the solution misses a goal");
+    if (!step.second_design)
+      add_line("note", "without a 'solution' nothing shows that the goals can be met");
   } else {
-    if (step.deed != Deed::find) add("seen", words.shown(solved.seen));
-    add(is_good ? "right" : "problem", is_good ? words.solution(solved.seen)
-                                       : is_exercise(step.deed)
-                                           ? "the topology has nothing of the kind"
-                                           : "no answer is right");
+    if (step.action != StepAction::find_exercise)
+      add_line("seen", wording.result_text(solution_grade.result));
+    add_line(is_good ? "right" : "problem", is_good ? wording.solution_text(solution_grade.result)
+                                            : is_exercise(step.action)
+                                                ? "the topology has nothing of the kind"
+                                                : "no answer is right");
   }
-  std::string told = words.explanation(solved.seen);
-  std::ranges::replace(told, '\n', ' ');
-  add("explanation", told);
-  if (!interrupted()) fmt::print("{}", out);
+  std::string explanation = wording.explanation_markdown(solution_grade.result);
+  std::ranges::replace(explanation, '\n', ' ');
+  add_line("explanation", explanation);
+  if (!interrupt_flag()) fmt::print("{}", out);
   return is_good;
 }
 
-int try_lesson(const Lesson& lesson, const Look& look) {
-  const Paint paint(look);
-  fmt::print("{}\n", paint.bold(lesson.title));
-  std::vector<std::string> bad;
-  for (std::size_t i = 0; i < lesson.steps.size() && !interrupted(); ++i) {
-    fmt::print("\n{}. {}\n", i + 1, paint.bold(lesson.steps[i].title));
-    if (!try_step(lesson.steps[i], language_of(lesson), paint))
-      bad.push_back(std::to_string(i + 1));
+int dry_run_lesson(const Lesson& lesson, const report::OutputOptions& output) {
+  const report::AnsiStyle style(output);
+  fmt::print("{}\n", style.bold(lesson.title));
+  std::vector<std::string> bad_steps;
+  for (std::size_t i = 0; i < lesson.steps.size() && !interrupt_flag(); ++i) {
+    fmt::print("\n{}. {}\n", i + 1, style.bold(lesson.steps[i].title));
+    if (!dry_run_step(lesson.steps[i], report::detect_language(lesson), style))
+      bad_steps.push_back(std::to_string(i + 1));
   }
-  if (interrupted()) return interrupted_exit_code();
-  fmt::print("\n{}\n", judged(paint, bad.empty(),
-                              bad.empty() ? "each step can be taught"
-                                          : "to mend: step " + joined(bad, ", ")));
-  return bad.empty() ? kDone : kAnswerIsNo;
+  if (interrupt_flag()) return interrupted_exit_code();
+  fmt::print("\n{}\n",
+             with_pass_fail_mark(style, bad_steps.empty(),
+                                 bad_steps.empty() ? "each step can be taught"
+                                                   : "to mend: step " + join(bad_steps, ", ")));
+  return bad_steps.empty() ? kSuccess : kCheckFailed;
 }
 
-/// The exercise for which a topology is handed in.
-std::size_t design_step(const Lesson& lesson, unsigned asked) {
-  std::vector<std::string> numbers;
+/// Returns the index of the design exercise that a submitted topology is graded against.
+std::size_t select_design_step(const Lesson& lesson, unsigned requested_step) {
+  std::vector<std::string> step_numbers;
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-    if (lesson.steps[i].deed == Deed::design) numbers.push_back(std::to_string(i + 1));
+    if (lesson.steps[i].action == StepAction::design_exercise)
+      step_numbers.push_back(std::to_string(i + 1));
   }
-  if (numbers.empty()) throw UsageError("no step of the lesson asks for a design");
-  if (asked == 0 && numbers.size() == 1) return std::stoul(numbers.front()) - 1;
-  if (contains(numbers, std::to_string(asked))) return asked - 1;
-  throw UsageError(
-      fmt::format("--step must name a step that asks for a design: {}", joined(numbers, ", ")));
+  if (step_numbers.empty()) throw report::UsageError("no step of the lesson asks for a design");
+  if (requested_step == 0 && step_numbers.size() == 1) return std::stoul(step_numbers.front()) - 1;
+  if (contains(step_numbers, std::to_string(requested_step))) return requested_step - 1;
+  throw report::UsageError(
+      fmt::format("--step must name a step that asks for a design: {}", join(step_numbers, ", ")));
 }
 
-class Marker {
+class HomeworkGrader {
  public:
-  Marker(const Lesson& lesson, const LessonOptions& options)
-      : lesson_(lesson), options_(options), paint_(options.look), known_(lesson.steps.size()) {}
+  HomeworkGrader(const Lesson& lesson, const LessonOptions& options)
+      : lesson_(lesson),
+        options_(options),
+        style_(options.output),
+        previous_grades_(lesson.steps.size()) {}
 
-  /// Prints the marks of a file, or keeps their rows. False: a step is not right.
-  bool mark(const std::string& file) {
+  /// Grades a file, and prints the grades unless `--csv` is set. Returns true for a full score.
+  bool grade_file(const std::string& file) {
     Homework homework{"", std::vector<Attempt>(lesson_.steps.size())};
-    std::optional<std::size_t> only;
-    if (is_homework(file)) {
+    std::optional<std::size_t> only_step;
+    if (is_homework_file(file)) {
       homework = read_homework(lesson_, file);
     } else {
-      only = design_step(lesson_, options_.step);
-      homework.attempts[*only] = {.design = read_text_file(file, kMostBytes).text, .checks = 1};
+      only_step = select_design_step(lesson_, options_.step_number);
+      homework.attempts[*only_step] = {.design_yaml = read_text_file(file, kMaxDocumentBytes).text,
+                                       .check_count = 1};
     }
-    Markings markings(lesson_.steps.size());
-    for (std::size_t i = 0; i < markings.size(); ++i) {
-      if (!lesson_.steps[i].is_scored() || (only && i != only)) continue;
-      const std::optional<Marking>& known = known_[i];
-      markings[i] = known_[i] =
-          marked(lesson_.steps[i], homework.attempts[i], interrupted(), known ? &*known : nullptr);
+    StepGrades grades(lesson_.steps.size());
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+      if (!lesson_.steps[i].is_scored() || (only_step && i != only_step)) continue;
+      const std::optional<Grade>& previous = previous_grades_[i];
+      grades[i] = previous_grades_[i] =
+          grade_attempt(lesson_.steps[i], homework.attempts[i], interrupt_flag(),
+                        previous ? &*previous : nullptr);
     }
-    if (interrupted()) throw Interrupted();
-    Score score = score_of(lesson_, homework, markings);
-    if (only) score.of = 1;
+    if (interrupt_flag()) throw Interrupted();
+    Score score = compute_score(lesson_, homework, grades);
+    if (only_step) score.max_points = 1;
     std::string out = fmt::format(
-        "{}{}: {} of {}\n", paint_.bold(file),
-        homework.name.empty() ? "" : " (" + shortened(printable(homework.name), 60) + ")",
-        score.points, score.of);
-    for (std::size_t i = 0; i < markings.size(); ++i) {
-      const std::optional<Marking>& marking = markings[i];
-      if (!marking || !counts(lesson_.steps[i], marking)) continue;
-      out += step_text(i, homework.attempts[i], *marking, only.has_value());
+        "{}{}: {} of {}\n", style_.bold(file),
+        homework.student_name.empty()
+            ? ""
+            : " (" + report::truncate_text(blank_control_chars(homework.student_name), 60) + ")",
+        score.points, score.max_points);
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+      const std::optional<Grade>& grade = grades[i];
+      if (!grade || !counts_towards_score(lesson_.steps[i], grade)) continue;
+      out += format_step(i, homework.attempts[i], *grade, only_step.has_value());
       add_row(Row()
                   .add("file", file)
-                  .add("name", homework.name)
+                  .add("name", homework.student_name)
                   .add("score", score.points)
-                  .add("of", score.of),
-              i, homework.attempts[i], *marking);
+                  .add("of", score.max_points),
+              i, homework.attempts[i], *grade);
     }
-    if (!options_.look.csv) fmt::print("{}", out);
-    return score.points == score.of;
+    if (!options_.output.csv) fmt::print("{}", out);
+    return score.points == score.max_points;
   }
 
   const std::vector<Row>& rows() const { return rows_; }
 
  private:
-  /// What a pupil has typed sends no commands to the terminal of the teacher.
-  static std::string printable(std::string text) {
+  /// Replaces control characters, so that a student's text cannot send terminal escape sequences.
+  static std::string blank_control_chars(std::string text) {
     std::ranges::replace_if(
         text, [](unsigned char c) { return c < ' '; }, ' ');
     return text;
   }
 
-  std::string step_text(std::size_t i, const Attempt& attempt, const Marking& marking,
-                        bool is_alone) const {
+  std::string format_step(std::size_t i, const Attempt& attempt, const Grade& grade,
+                          bool is_single_step) const {
     const LessonStep& step = lesson_.steps[i];
-    const LessonWords words(step, Language::english);
-    const std::string answer = words.answered(attempt, marking);
-    const std::string effort = is_alone ? "" : words.effort(attempt);
+    const report::LessonStepText wording(step, report::Language::english);
+    const std::string answer = wording.answer_text(attempt, grade);
+    const std::string effort = is_single_step ? "" : wording.effort_text(attempt);
     const std::string line = fmt::format("{}. {}: {}{}", i + 1, step.title,
-                                         answer.empty() ? "not done" : printable(answer),
+                                         answer.empty() ? "not done" : blank_control_chars(answer),
                                          effort.empty() ? "" : " (" + effort + ")");
-    return "  " + judged(paint_, earns_point(attempt, marking), line) + "\n" +
-           (step.deed == Deed::design && !answer.empty() ? goal_lines(words, marking, paint_) : "");
+    return "  " + with_pass_fail_mark(style_, earns_point(attempt, grade), line) + "\n" +
+           (step.action == StepAction::design_exercise && !answer.empty()
+                ? format_goals(wording, grade, style_)
+                : "");
   }
 
-  void add_row(Row row, std::size_t i, const Attempt& attempt, const Marking& marking) {
+  void add_row(Row row, std::size_t i, const Attempt& attempt, const Grade& grade) {
     const LessonStep& step = lesson_.steps[i];
-    const LessonWords words(step, Language::english);
-    const std::string answer = words.answered(attempt, marking);
-    std::vector<std::string> missed;
-    for (const auto& [text, met] : words.goals(&marking)) {
-      if (met == false && !answer.empty()) missed.push_back(text);
+    const report::LessonStepText wording(step, report::Language::english);
+    const std::string answer = wording.answer_text(attempt, grade);
+    std::vector<std::string> missed_goals;
+    for (const auto& [text, is_met] : wording.goal_lines(&grade)) {
+      if (is_met == false && !answer.empty()) missed_goals.push_back(text);
     }
-    row.add("step", i + 1)
-        .add("right", earns_point(attempt, marking) ? 1 : 0)
-        .add("answer", answer);
-    row.add("checks", attempt.checks)
-        .add("hints", attempt.hints)
+    row.add("step", i + 1).add("right", earns_point(attempt, grade) ? 1 : 0).add("answer", answer);
+    row.add("checks", attempt.check_count)
+        .add("hints", attempt.hints_shown)
         .add("saw_solution", attempt.saw_solution ? 1 : 0);
     for (const char* key : {"availability", "parts", "points", "price"}) {
-      const auto value = marking.seen.numbers.find(key);
+      const auto value = grade.result.metrics.find(key);
       row.add(std::string_view(key) == "points" ? "single_points" : key,
-              step.deed == Deed::design && value != marking.seen.numbers.end() ? Json(value->second)
-                                                                               : Json());
+              step.action == StepAction::design_exercise && value != grade.result.metrics.end()
+                  ? Json(value->second)
+                  : Json());
     }
-    row.add("missed", joined(missed, "; "));
-    if (rows_.empty()) rows_.push_back(row);  // for the head
+    row.add("missed", join(missed_goals, "; "));
+    if (rows_.empty()) rows_.push_back(row);  // the first row supplies the CSV header
     rows_.push_back(std::move(row));
   }
 
   const Lesson& lesson_;
   const LessonOptions& options_;
-  Paint paint_;
-  Markings known_;  ///< by step: of the file before
+  report::AnsiStyle style_;
+  StepGrades previous_grades_;  ///< by step: the grade of the previous file, reused as a cache
   std::vector<Row> rows_;
 };
 
-int check_lesson(const Lesson& lesson, const LessonOptions& options) {
+int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
   if (options.files.empty()) {
-    if (options.look.csv || options.step > 0)
-      throw UsageError("--csv and --step need files to mark");
-    return try_lesson(lesson, options.look);
+    if (options.output.csv || options.step_number > 0)
+      throw report::UsageError("--csv and --step need files to mark");
+    return dry_run_lesson(lesson, options.output);
   }
-  take_time_to_stop();
-  Marker marker(lesson, options);
-  int code = kDone;
+  enable_graceful_stop();
+  HomeworkGrader grader(lesson, options);
+  int exit_code = kSuccess;
   for (const std::string& file : options.files) {
     try {
-      if (!marker.mark(file)) code = std::max<int>(code, kAnswerIsNo);
-    } catch (const UsageError&) {
+      if (!grader.grade_file(file)) exit_code = std::max<int>(exit_code, kCheckFailed);
+    } catch (const report::UsageError&) {
       throw;
     } catch (const Interrupted&) {
-      code = interrupted_exit_code();
+      exit_code = interrupted_exit_code();
       break;
-    } catch (const std::exception& error) {  // one damaged file does not end the marking of a class
-      const std::string_view why = error.what();
-      say("{}{}", why, why.ends_with('\n') ? "" : "\n");
-      code = kBadInput;
+    } catch (const std::exception& error) {  // keep grading after a damaged file
+      const std::string_view message = error.what();
+      report::print_stderr("{}{}", message, message.ends_with('\n') ? "" : "\n");
+      exit_code = kBadInput;
     }
   }
-  if (options.look.csv && !marker.rows().empty()) fmt::print("{}", csv_of(marker.rows()));
-  return code;
+  if (options.output.csv && !grader.rows().empty()) fmt::print("{}", format_csv(grader.rows()));
+  return exit_code;
 }
 
-int with_lesson(const std::string& name, const std::function<int(const Lesson&)>& use) {
+int with_lesson(const std::string& name, const std::function<int(const Lesson&)>& action) {
   Lesson lesson;
   try {
-    lesson = read_lesson(lesson_path(name));
-  } catch (const std::invalid_argument& problems) {
-    say("{}", problems.what());
+    lesson = read_lesson(resolve_lesson_path(name));
+  } catch (const std::invalid_argument& error) {
+    report::print_stderr("{}", error.what());
     return kBadInput;
   }
-  return use(lesson);
+  return action(lesson);
 }
 
 }  // namespace
@@ -252,42 +272,51 @@ int with_lesson(const std::string& name, const std::function<int(const Lesson&)>
 int validate_lesson(const std::string& file, bool quiet) {
   return with_lesson(file, [&](const Lesson& lesson) {
     if (!quiet)
-      fmt::print("{}: good: a lesson of {}\n", file, counted(lesson.steps.size(), "step"));
-    return int{kDone};
+      fmt::print("{}: good: a lesson of {}\n", file,
+                 report::format_count(lesson.steps.size(), "step"));
+    return int{kSuccess};
   });
 }
 
-void add_lesson(Command& program) {
+void add_lesson_command(Command& program) {
   auto options = std::make_shared<LessonOptions>();
-  Command lesson = program.command("lesson", "Try a lesson, mark homework, pack a lesson");
-  lesson.require_command();
-  lesson.footer("Example:\n  nines lesson check school-lesson.yaml\n");
+  Command lesson = program.add_subcommand("lesson", "Try a lesson, mark homework, pack a lesson");
+  lesson.require_subcommand();
+  lesson.set_footer("Example:\n  nines lesson check school-lesson.yaml\n");
   Command check =
-      lesson.command("check", "Mark homework; without any, try each step of the lesson");
-  check.footer(
+      lesson.add_subcommand("check", "Mark homework; without any, try each step of the lesson");
+  check.set_footer(
       "Examples:\n  nines lesson check school-lesson.yaml\n"
       "  nines lesson check school-lesson.yaml homework/*.yaml --csv\n");
-  check.option("lesson", options->lesson, "A file, or the number of a lesson that comes with nines")
+  check
+      .add_option("lesson", options->lesson,
+                  "A file, or the number of a lesson that comes with nines")
       .required();
-  check.option("files", options->files, "Homework that was handed in, or topologies");
-  check.option("--step", options->step, "Number of the exercise that the topologies are for")
-      .between(1U, 1'000'000U);
-  check.flag("--csv", options->look.csv, "Print the marks as CSV");
-  add_color(check, options->look);
-  check.action([options] {
-    return with_lesson(options->lesson,
-                       [&](const Lesson& read) { return check_lesson(read, *options); });
+  check.add_option("files", options->files, "Homework that was handed in, or topologies");
+  check
+      .add_option("--step", options->step_number,
+                  "Number of the exercise that the topologies are for")
+      .in_range(1U, 1'000'000U);
+  check.add_flag("--csv", options->output.csv, "Print the marks as CSV");
+  add_color_option(check, options->output);
+  check.set_action([options] {
+    return with_lesson(options->lesson, [&](const Lesson& loaded) {
+      return execute_lesson_check(loaded, *options);
+    });
   });
-  Command pack = lesson.command("pack", "Write a lesson with its topologies and pictures inside");
-  pack.footer("Example:\n  nines lesson pack school-lesson.yaml --output for-the-class.yaml\n");
-  pack.option("lesson", options->lesson, "A file, or the number of a lesson that comes with nines")
+  Command pack =
+      lesson.add_subcommand("pack", "Write a lesson with its topologies and pictures inside");
+  pack.set_footer("Example:\n  nines lesson pack school-lesson.yaml --output for-the-class.yaml\n");
+  pack.add_option("lesson", options->lesson,
+                  "A file, or the number of a lesson that comes with nines")
       .required();
-  pack.option("--output,-o", options->output, "Write the lesson there, not to standard output");
-  pack.action([options] {
-    check_output(options->output, {options->lesson});
-    return with_lesson(options->lesson, [&](const Lesson& read) {
-      write_output(options->output, packed(read));
-      return int{kDone};
+  pack.add_option("--output,-o", options->output_path,
+                  "Write the lesson there, not to standard output");
+  pack.set_action([options] {
+    report::check_output_path(options->output_path, {options->lesson});
+    return with_lesson(options->lesson, [&](const Lesson& loaded) {
+      report::write_output(options->output_path, pack_lesson(loaded));
+      return int{kSuccess};
     });
   });
 }

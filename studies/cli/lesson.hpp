@@ -5,8 +5,8 @@
 
 namespace nines::cli {
 
-void add_lesson(Command& program);
-/// For `nines validate`. Returns the exit code.
+void add_lesson_command(Command& program);
+/// Checks a lesson file for `nines validate`, and returns the exit code.
 int validate_lesson(const std::string& file, bool quiet);
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// nines: how many nines a topology will have, how often and how long it is down, and why.
+// Entry point of `nines`: registers the commands, runs one, and maps exceptions to exit codes.
 #include <cstdio>
 #include <exception>
 
@@ -18,24 +18,25 @@
 namespace nines::cli {
 namespace {
 
-/// Started without a standard stream, the next file that is opened would take its place, and get
-/// what is said (stdio(3)). Now writing there fails, and who writes learns of it.
-void hold_standard_streams() {
-  for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-    if (fcntl(stream, F_GETFD) < 0) open("/dev/null", O_RDONLY);
+/// Opens /dev/null read-only on each closed standard descriptor. Otherwise the next file opened
+/// would take that number and receive our output (stdio(3)); this way, writes fail visibly.
+void reserve_standard_descriptors() {
+  for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+    if (fcntl(descriptor, F_GETFD) < 0) open("/dev/null", O_RDONLY);
   }
 }
 
-int main_of(int argc, char** argv) {
-  hold_standard_streams();
-  catch_signals();
-  CommandLine line("nines",
-                   "nines simulates highly available topologies: how many nines, how long and how "
-                   "often down, and what takes it down.",
-                   "nines " + version_with_commit());
-  Command program = line.program();
-  program.require_command();
-  program.footer(
+int run_program(int argc, char** argv) {
+  reserve_standard_descriptors();
+  install_signal_handlers();
+  CommandLine command_line(
+      "nines",
+      "nines simulates highly available topologies: how many nines, how long and how "
+      "often down, and what takes it down.",
+      "nines " + version_with_commit());
+  Command program = command_line.root_command();
+  program.require_subcommand();
+  program.set_footer(
       "Examples:\n"
       "  nines run web-shop                  a topology of the library\n"
       "  nines run shop.yaml --json          yours, for a program to read\n"
@@ -44,41 +45,41 @@ int main_of(int argc, char** argv) {
       "  nines sources web-shop              what the result rests on\n"
       "  nines trace web-shop --run 3        one history, event by event\n"
       "  nines run --help                    all options of a command\n");
-  add_run(program);
-  add_solve(program);
-  add_spof(program);
-  add_sources(program);
-  add_validate(program);
-  add_import(program);
-  add_fit(program);
-  add_trace(program);
-  add_compare(program);
-  add_study(program);
-  add_plan(program);
-  add_lesson(program);
-  add_schema(program);
-  add_completion(program);
+  add_run_command(program);
+  add_solve_command(program);
+  add_spof_command(program);
+  add_sources_command(program);
+  add_validate_command(program);
+  add_import_command(program);
+  add_fit_command(program);
+  add_trace_command(program);
+  add_compare_command(program);
+  add_study_command(program);
+  add_plan_command(program);
+  add_lesson_command(program);
+  add_schema_command(program);
+  add_completion_command(program);
   try {
-    const int exit_code = line.run(argc, argv);
-    // A script that reads it must learn that not all of it has come.
+    const int exit_code = command_line.run(argc, argv);
+    // Fail if the output is incomplete, so that a calling script does not rely on it.
     if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
       throw std::runtime_error("standard output: cannot be written");
     }
     return exit_code;
-  } catch (const UsageError& error) {
-    say("nines: {}\n", error.what());
-    return kWrongUsage;
+  } catch (const report::UsageError& error) {
+    report::print_stderr("nines: {}\n", error.what());
+    return kUsageError;
   } catch (const ReplayInterrupted& error) {
-    say("nines: {}; no result has changed\n", error.what());
+    report::print_stderr("nines: {}; no result has changed\n", error.what());
     return interrupted_exit_code();
   } catch (const std::invalid_argument& error) {
-    say("nines: {}\n", error.what());
+    report::print_stderr("nines: {}\n", error.what());
     return kBadInput;
   } catch (const std::bad_alloc&) {
-    say("nines: out of memory\n");
+    report::print_stderr("nines: out of memory\n");
     return kCouldNotFinish;
   } catch (const std::exception& error) {
-    say("nines: {}\n", error.what());
+    report::print_stderr("nines: {}\n", error.what());
     return kCouldNotFinish;
   }
 }
@@ -86,4 +87,4 @@ int main_of(int argc, char** argv) {
 }  // namespace
 }  // namespace nines::cli
 
-int main(int argc, char** argv) { return nines::cli::main_of(argc, argv); }
+int main(int argc, char** argv) { return nines::cli::run_program(argc, argv); }

@@ -1,11 +1,11 @@
-// The manual page nines(1), made of what the commands say of themselves.
+// Generates the manual page nines(1) from the commands' help texts.
 #include "studies/cli/complete.hpp"
 
 namespace nines::cli {
 namespace {
 
-/// Text of ours as roff(7) takes it: nothing in it is a request.
-std::string roff(const std::string& text) {
+/// Escapes `text` so that roff(7) interprets none of it as a request or an escape sequence.
+std::string escape_roff(const std::string& text) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
@@ -15,40 +15,43 @@ std::string roff(const std::string& text) {
   return out;
 }
 
-/// Examples, as they were written.
-std::string verbatim(const std::string& text) {
-  return text.empty() ? ""
-                      : ".PP\n.nf\n" + roff(text) + (text.ends_with('\n') ? "" : "\n") + ".fi\n";
+/// Returns `text` as a roff paragraph that keeps its line breaks, for examples.
+std::string format_verbatim(const std::string& text) {
+  return text.empty()
+             ? ""
+             : ".PP\n.nf\n" + escape_roff(text) + (text.ends_with('\n') ? "" : "\n") + ".fi\n";
 }
 
-std::string arguments_of(const CommandText& command) {
+std::string format_arguments(const CommandInfo& command) {
   std::string out;
-  for (const CommandText::Argument& argument : command.arguments) {
+  for (const CommandInfo::Argument& argument : command.arguments) {
     if (argument.names.front() == "--help") continue;
     std::string names;
     for (const std::string& name : argument.names) {
       if (!names.empty()) names += ", ";
-      names += (argument.positional ? "\\fI" : "\\fB") + roff(name) + "\\fR";
+      names += (argument.is_positional ? "\\fI" : "\\fB") + escape_roff(name) + "\\fR";
     }
-    std::string words;
-    for (const std::string& word : argument.one_of) words += (words.empty() ? "" : "|") + word;
-    if (!argument.positional && !argument.value.empty()) {
-      names += " \\fI" + roff(words.empty() ? argument.value : words) + "\\fR";
+    std::string choices;
+    for (const std::string& choice : argument.choices)
+      choices += (choices.empty() ? "" : "|") + choice;
+    if (!argument.is_positional && !argument.value_name.empty()) {
+      names += " \\fI" + escape_roff(choices.empty() ? argument.value_name : choices) + "\\fR";
     }
-    out += ".TP\n" + names + "\n" + roff(argument.help) + "\n";
+    out += ".TP\n" + names + "\n" + escape_roff(argument.help) + "\n";
   }
   return out;
 }
 
-std::string section_of(const CommandText& command, const std::string& before) {
-  const std::string name = before + command.name;
-  std::string out = ".SS " + roff(name) + "\n" + roff(command.help) + ".\n";
-  out += arguments_of(command) + verbatim(command.footer);
-  for (const CommandText& inner : command.commands) out += section_of(inner, name + " ");
+std::string format_section(const CommandInfo& command, const std::string& name_prefix) {
+  const std::string name = name_prefix + command.name;
+  std::string out = ".SS " + escape_roff(name) + "\n" + escape_roff(command.help) + ".\n";
+  out += format_arguments(command) + format_verbatim(command.footer);
+  for (const CommandInfo& subcommand : command.subcommands)
+    out += format_section(subcommand, name + " ");
   return out;
 }
 
-constexpr const char* kEnvironment = R"(.SH EXIT STATUS
+constexpr const char* kClosingSections = R"(.SH EXIT STATUS
 .TP
 0
 Done.
@@ -79,18 +82,18 @@ The program that draws the figures of reports, if it is neither beside \fBnines\
 
 }  // namespace
 
-std::string manual_page(const CommandText& program, const std::string& version) {
-  std::string out = ".TH NINES 1 \"\" \"" + roff(version) + "\" \"User Commands\"\n";
+std::string format_manual_page(const CommandInfo& program, const std::string& version) {
+  std::string out = ".TH NINES 1 \"\" \"" + escape_roff(version) + "\" \"User Commands\"\n";
   out += ".SH NAME\nnines \\- simulate the availability of a topology\n";
   out += ".SH SYNOPSIS\n\\fBnines\\fR \\fICOMMAND\\fR [\\fIOPTION\\fR]... [\\fIFILE\\fR]...\n";
-  out += ".SH DESCRIPTION\n" + roff(program.help) + "\n.PP\n";
+  out += ".SH DESCRIPTION\n" + escape_roff(program.help) + "\n.PP\n";
   out +=
       "A \\fIfile\\fR without a path is looked up among the topologies that come with nines; "
       "\\fB\\-\\fR is standard input.\n";
-  out += verbatim(program.footer);
+  out += format_verbatim(program.footer);
   out += ".SH COMMANDS\n";
-  for (const CommandText& command : program.commands) out += section_of(command, "nines ");
-  return out + kEnvironment;
+  for (const CommandInfo& command : program.subcommands) out += format_section(command, "nines ");
+  return out + kClosingSections;
 }
 
 }  // namespace nines::cli

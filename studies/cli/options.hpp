@@ -1,4 +1,4 @@
-// What all commands share: options, exit codes, how quantities are given.
+// Shared by all commands: exit codes, common options, option parsing and topology loading.
 #pragma once
 
 #include <string>
@@ -9,61 +9,62 @@
 namespace nines::cli {
 
 enum ExitCode : int {
-  kDone = 0,
-  kAnswerIsNo = 1,  ///< an objective missed, with --check
-  kWrongUsage = 2,
+  kSuccess = 0,
+  kCheckFailed = 1,  ///< `--check` or `lesson check` failed, or `plan` found no design
+  kUsageError = 2,
   kBadInput = 3,
   kCouldNotFinish = 4,
   kInterrupted = 130,
   kTerminated = 143,
 };
 
-/// The command line as it was typed, from the name of the program on.
-std::string typed_command();
+/// Returns the command line of this process, shell-quoted and starting with "nines".
+std::string command_line_text();
 
-double duration_option(const std::string& name, const std::string& text);
-std::uint64_t seed_option(const std::string& text);
-double fraction_option(const std::string& name, const std::string& text);
+double parse_duration_option(const std::string& name, const std::string& text);
+std::uint64_t parse_seed_option(const std::string& text);
+double parse_fraction_option(const std::string& name, const std::string& text);
 
-/// Loads a topology by path, or by a name of the library, and changes it. Says what is wrong with
-/// it, and what the changes take away. Throws std::runtime_error if it cannot be read, and
-/// UsageError if a change means nothing.
-Loaded load_and_say(const std::string& path_or_name, const WhatIf& what_if = {},
-                    Hashed hashed = Hashed::yes);
-Loaded change_and_say(Loaded as_written, const WhatIf& what_if);
+/// Loads a topology by path or library name and applies `what_if`. Prints the diagnostics and the
+/// names of removed components to standard error. Throws `std::runtime_error` if the file cannot be
+/// read, and `UsageError` if a `--set` or `--without` is invalid.
+LoadResult load_and_report(const std::string& path_or_name, const WhatIf& what_if = {},
+                           ComputeHash compute_hash = ComputeHash::yes);
+LoadResult apply_and_report(LoadResult original, const WhatIf& what_if);
 
-/// Adds --set and --without.
-void add_what_if(Command& command, WhatIf& what_if);
-/// Adds the file of a topology, with these.
-void add_topology(Command& command, std::string& file, WhatIf& what_if);
-/// Adds --memoryless.
-void add_memoryless(Command& command, bool& memoryless);
-inline Laws laws_of(bool memoryless) { return memoryless ? Laws::memoryless : Laws::as_written; }
-/// Adds --threads; left out: as many as there are usable cores.
-void add_threads(Command& command, unsigned& threads);
-/// Adds --json, --csv, --quiet and --color. `as_csv`: what that prints.
-void add_look(Command& command, Look& look, const std::string& as_csv = "the result");
-/// Adds --table, beside --json and --csv.
-void add_table(Command& command, Look& look);
-/// Adds --color.
-void add_color(Command& command, Look& look);
+/// Adds `--set` and `--without`.
+void add_what_if_options(Command& command, WhatIf& what_if);
+/// Adds the positional topology file, `--set` and `--without`.
+void add_topology_options(Command& command, std::string& file, WhatIf& what_if);
+void add_memoryless_flag(Command& command, bool& memoryless);
+inline DistributionForm distribution_form_for(bool memoryless) {
+  return memoryless ? DistributionForm::memoryless : DistributionForm::as_written;
+}
+/// Adds `--threads`. If it is omitted, `threads` stays 0, which means all usable cores.
+void add_threads_option(Command& command, unsigned& threads);
+/// Adds `--json`, `--csv`, `--quiet` and `--color`. `csv_contents` goes into the help of `--csv`.
+void add_output_options(Command& command, report::OutputOptions& output,
+                        const std::string& csv_contents = "the result");
+/// Adds `--table`. Call this after `--json` and `--csv` have been added, since it excludes them.
+void add_table_flag(Command& command, report::OutputOptions& output);
+void add_color_option(Command& command, report::OutputOptions& output);
 
-/// Each adds its command.
-void add_run(Command& program);
-void add_validate(Command& program);
-void add_import(Command& program);
-void add_fit(Command& program);
-void add_trace(Command& program);
-void add_solve(Command& program);
-void add_spof(Command& program);
-void add_schema(Command& program);
-void add_completion(Command& program);
-void add_study(Command& program);
-void add_plan(Command& program);
-void add_compare(Command& program);
-void add_sources(Command& program);
+/// Each of these functions registers one subcommand of `nines`.
+void add_run_command(Command& program);
+void add_validate_command(Command& program);
+void add_import_command(Command& program);
+void add_fit_command(Command& program);
+void add_trace_command(Command& program);
+void add_solve_command(Command& program);
+void add_spof_command(Command& program);
+void add_schema_command(Command& program);
+void add_completion_command(Command& program);
+void add_study_command(Command& program);
+void add_plan_command(Command& program);
+void add_compare_command(Command& program);
+void add_sources_command(Command& program);
 
-/// --plain: no figure comes from rare-event sampling.
-void add_plain(Command& command, bool& plain);
+/// Adds `--plain`, which turns off rare-event sampling.
+void add_plain_flag(Command& command, bool& plain_runs_only);
 
 }  // namespace nines::cli

@@ -13,44 +13,49 @@
 
 namespace nines::cli {
 
-StatusLine::StatusLine(const Look& look)
-    : shown_(!look.quiet && isatty(STDERR_FILENO) != 0),
-      paint_(wants_color(look.color, STDERR_FILENO)) {}
+StatusLine::StatusLine(const report::OutputOptions& output)
+    : is_enabled_(!output.quiet && isatty(STDERR_FILENO) != 0),
+      style_(report::wants_color(output.color, STDERR_FILENO)) {}
 
 void StatusLine::show(const Campaign& campaign, const Progress& progress) {
-  if (!is_due()) return;
-  const double spent_s = std::chrono::duration<double>(Clock::now() - begun_).count();
-  double done =
-      static_cast<double>(progress.runs_done) / static_cast<double>(progress.runs_at_most);
-  if (campaign.time_limit_s) done = std::max(done, spent_s / *campaign.time_limit_s);
-  constexpr int kWidth = 30;
-  const int filled = static_cast<int>(std::floor(std::min(1.0, done) * kWidth));
+  if (!is_redraw_due()) return;
+  const double seconds_elapsed = std::chrono::duration<double>(Clock::now() - start_time_).count();
+  double fraction_done =
+      static_cast<double>(progress.runs_done) / static_cast<double>(progress.max_runs);
+  if (campaign.time_limit_s)
+    fraction_done = std::max(fraction_done, seconds_elapsed / *campaign.time_limit_s);
+  constexpr int kBarWidth = 30;
+  const int filled = static_cast<int>(std::floor(std::min(1.0, fraction_done) * kBarWidth));
   std::string bar;
-  for (int i = 0; i < kWidth; ++i) bar += i < filled ? "━" : "╌";
-  const std::string left =
-      progress.runs_with_copies
-          ? fmt::format("and {} of rare-event sampling", grouped(*progress.runs_with_copies))
+  for (int i = 0; i < kBarWidth; ++i) bar += i < filled ? "━" : "╌";
+  const std::string remaining_text =
+      progress.runs_with_branches
+          ? fmt::format("and {} of rare-event sampling",
+                        report::format_integer(*progress.runs_with_branches))
       : campaign.precision ? "until precise"
-                           : duration(spent_s * (1.0 - done) / std::max(done, 1e-9)) + " left";
-  show(fmt::format("{} {} runs  {}", paint_.good(bar), grouped(progress.runs_done),
-                   paint_.faint(left)),
+                           : report::format_duration(seconds_elapsed * (1.0 - fraction_done) /
+                                                     std::max(fraction_done, 1e-9)) +
+                                 " left";
+  show(fmt::format("{} {} runs  {}", style_.good(bar), report::format_integer(progress.runs_done),
+                   style_.faint(remaining_text)),
        {});
 }
 
-void StatusLine::show(const std::string& what, std::optional<double> share) {
-  if (!is_due()) return;
-  last_ = Clock::now();
-  const std::string done =
-      share ? paint_.good(fmt::format("{:3.0f} % ", 100.0 * *share)) : std::string();
-  say("\r\x1b[K{}{}", done, what);
+void StatusLine::show(const std::string& text, std::optional<double> fraction_done) {
+  if (!is_redraw_due()) return;
+  last_draw_time_ = Clock::now();
+  const std::string percent_text =
+      fraction_done ? style_.good(fmt::format("{:3.0f} % ", 100.0 * *fraction_done))
+                    : std::string();
+  report::print_stderr("\r\x1b[K{}{}", percent_text, text);
   std::fflush(stderr);
-  drawn_ = true;
+  is_drawn_ = true;
 }
 
 void StatusLine::clear() {
-  if (drawn_) say("\r\x1b[K");
+  if (is_drawn_) report::print_stderr("\r\x1b[K");
   std::fflush(stderr);
-  drawn_ = false;
+  is_drawn_ = false;
 }
 
 }  // namespace nines::cli

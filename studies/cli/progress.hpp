@@ -10,33 +10,39 @@
 
 namespace nines::cli {
 
-/// One line on standard error that says what is being done.
+/// A line on standard error that shows the current activity and is redrawn in place.
 class StatusLine {
  public:
-  /// It is shown on a terminal, unless the look is quiet.
-  explicit StatusLine(const Look& look);
+  /// The line is shown only if standard error is a terminal and `output.quiet` is false.
+  explicit StatusLine(const report::OutputOptions& output);
   ~StatusLine() { clear(); }
   StatusLine(const StatusLine&) = delete;
   StatusLine& operator=(const StatusLine&) = delete;
-  /// Drawn at most ten times a second. `share`: how much of it is done, where that is known.
-  void show(const std::string& what, std::optional<double> share);
-  /// The same as a bar, of runs that began when the line was made.
+  /// Shows `text`, after a percentage if `fraction_done` is set. Draws at most ten times a second.
+  void show(const std::string& text, std::optional<double> fraction_done);
+  /// Shows a progress bar for the runs of `campaign`, timed from the construction of this object.
   void show(const Campaign& campaign, const Progress& progress);
-  /// Calls `show`.
-  auto teller() {
-    return [this](const std::string& what, std::optional<double> share) { show(what, share); };
+  /// Returns a callback that forwards to `show`. It must not outlive this object.
+  auto progress_callback() {
+    return [this](const std::string& text, std::optional<double> fraction_done) {
+      show(text, fraction_done);
+    };
   }
-  double spent_s() const { return std::chrono::duration<double>(Clock::now() - begun_).count(); }
+  double elapsed_s() const {
+    return std::chrono::duration<double>(Clock::now() - start_time_).count();
+  }
   void clear();
 
  private:
   using Clock = std::chrono::steady_clock;
-  bool is_due() const { return shown_ && Clock::now() - last_ >= std::chrono::milliseconds(100); }
-  bool shown_;
-  Paint paint_;
-  bool drawn_ = false;
-  Clock::time_point begun_ = Clock::now();
-  Clock::time_point last_ = begun_;
+  bool is_redraw_due() const {
+    return is_enabled_ && Clock::now() - last_draw_time_ >= std::chrono::milliseconds(100);
+  }
+  bool is_enabled_;
+  report::AnsiStyle style_;
+  bool is_drawn_ = false;
+  Clock::time_point start_time_ = Clock::now();
+  Clock::time_point last_draw_time_ = start_time_;
 };
 
 }  // namespace nines::cli

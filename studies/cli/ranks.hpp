@@ -7,11 +7,11 @@
 
 namespace nines::cli {
 
-/// Simulates the blocks that a leader asks for. Returns false if it was interrupted.
-using BlockRunner = std::function<bool(Leader&, const LoadedStudy&, CompiledDesigns&)>;
+/// Simulates the blocks that a scheduler requests. Returns false if interrupted.
+using BlockRunner = std::function<bool(BlockScheduler&, const LoadedStudy&, DesignCache&)>;
 
 /// Calls `command`, which may use the runner once, and returns its exit code. Under MPI only rank 0
-/// does so; the other ranks simulate for it, after a check that all simulate alike.
+/// calls it; the other ranks act as workers, after a check that all ranks give identical results.
 int with_block_runner(unsigned threads, const std::function<int(const BlockRunner&)>& command);
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// nines spof: single points of failure, cut sets and importance, straight from the topology.
+// `nines spof`: finds the single points of failure, cut sets and importance measures of a topology.
 #include <algorithm>
 #include <cmath>
 
@@ -15,80 +15,81 @@
 #include "studies/report/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "topologies/language/quantity.hpp"
-#include "topologies/structure/draw.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/graphviz.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::cli {
 namespace {
 
-constexpr std::size_t kMostRows = 15;
+constexpr std::size_t kMaxRows = 15;
 
 struct SpofOptions {
   std::string file;
   WhatIf what_if;
   std::string service;
-  std::size_t order = 3;
-  bool paths = false;
-  std::string at;
-  bool check = false;
-  bool dot = false;
-  std::string svg;
-  Look look;
+  std::size_t max_cut_order = 3;
+  bool list_path_sets = false;
+  std::string time;
+  bool fail_on_spof = false;
+  bool print_dot = false;
+  std::string svg_path;
+  report::OutputOptions output;
 };
 
-struct Findings {
+struct SpofResult {
   const Topology& topology;
   const SpofOptions& options;
-  std::vector<Structure> services;
-  std::vector<std::string> not_reached;                  ///< services, when it was stopped
-  std::map<std::string, SingleFailures> simulated = {};  ///< by service
+  std::vector<StructuralAnalysis> services;
+  std::vector<std::string> skipped_services;  ///< not analysed because of an interruption
+  std::map<std::string, SingleFailures> single_failures = {};  ///< by service name
 
-  bool stopped() const {
-    return !not_reached.empty() || (!services.empty() && services.back().stopped);
+  bool was_interrupted() const {
+    return !skipped_services.empty() || (!services.empty() && services.back().was_interrupted);
   }
 };
 
-const std::string& name_of(const Structure& s, std::uint32_t element) {
+const std::string& element_name(const StructuralAnalysis& s, std::uint32_t element) {
   return s.elements[element].name;
 }
 
-Json names_json(const Structure& s, const ElementSet& set) {
+Json element_names_json(const StructuralAnalysis& s, const ElementSet& set) {
   Json names = Json::array();
-  for (const std::uint32_t e : set) names.push_back(name_of(s, e));
+  for (const std::uint32_t e : set) names.push_back(element_name(s, e));
   return names;
 }
 
-Json service_json(const Structure& s) {
+Json service_json(const StructuralAnalysis& s) {
   Json json;
   json["single_points"] = Json::array();
-  for (const SinglePoint& point : s.single_points) {
-    json["single_points"].push_back({{"component", name_of(s, point.element)}, {"why", point.why}});
+  for (const Spof& spof : s.spofs) {
+    json["single_points"].push_back(
+        {{"component", element_name(s, spof.element)}, {"why", spof.reason}});
   }
-  if (!s.during_work.empty()) json["during_work"] = Json::array();
-  for (const WorkWindow& window : s.during_work) {
-    json["during_work"].push_back({{"work", window.work},
-                                   {"away", window.away},
-                                   {"stands", window.stands},
-                                   {"single_points", window.single_points}});
+  if (!s.risky_windows.empty()) json["during_work"] = Json::array();
+  for (const MaintenanceWindow& window : s.risky_windows) {
+    json["during_work"].push_back({{"work", window.maintenance_name},
+                                   {"away", window.out_of_service},
+                                   {"stands", window.is_available},
+                                   {"single_points", window.new_spofs}});
   }
-  const bool probable = s.no_probability.empty();
+  const bool has_probability = s.no_probability_reasons.empty();
   Json& cuts = json["minimal_cuts"] = Json::array();
-  for (std::size_t i = 0; i < s.cuts.sets.size(); ++i) {
-    Json cut = {{"set", names_json(s, s.cuts.sets[i])}};
-    if (probable) cut["probability"] = s.cut_probability[i];
+  for (std::size_t i = 0; i < s.cut_sets.sets.size(); ++i) {
+    Json cut = {{"set", element_names_json(s, s.cut_sets.sets[i])}};
+    if (has_probability) cut["probability"] = s.cut_probability[i];
     cuts.push_back(cut);
   }
-  json["minimal_cuts_complete"] = s.cuts.complete;
-  if (s.cuts.stopped) json["searched_order"] = s.cuts.searched;
-  if (s.paths) {
+  json["minimal_cuts_complete"] = s.cut_sets.is_complete;
+  if (s.cut_sets.was_interrupted) json["searched_order"] = s.cut_sets.searched_order;
+  if (s.path_sets) {
     Json& paths = json["minimal_paths"] = Json::array();
-    for (const ElementSet& path : s.paths->sets) paths.push_back(names_json(s, path));
-    json["minimal_paths_complete"] = s.paths->complete;
+    for (const ElementSet& path : s.path_sets->sets) paths.push_back(element_names_json(s, path));
+    json["minimal_paths_complete"] = s.path_sets->is_complete;
   }
-  json["not_seen"] = s.not_seen;
-  json["no_probability_because"] = s.no_probability;
-  if (!probable) return json;
-  if (s.exact()) {
+  json["not_seen"] = s.ignored_causes;
+  json["no_probability_because"] = s.no_probability_reasons;
+  if (!has_probability) return json;
+  if (s.is_exact()) {
     json["unavailability"] = {{"value", s.unavailability_low}};
   } else {
     json["unavailability"] = {
@@ -96,324 +97,351 @@ Json service_json(const Structure& s) {
   }
   json["outages_per_year"] =
       s.outages_per_s ? Json{{"value", *s.outages_per_s * kYear_s}} : Json(nullptr);
-  json["sum_of_cuts"] = s.sum_of_cuts;
-  json["cut_upper_bound"] = s.cut_upper_bound;
+  json["sum_of_cuts"] = s.cut_probability_sum;
+  json["cut_upper_bound"] = s.min_cut_upper_bound;
   json["importance"] = Json::array();
   for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
     json["importance"].push_back(
-        Row().add("component", name_of(s, i)).add(importance_of(s, i)).json());
+        Row().add("component", element_name(s, i)).add(report::importance_row(s, i)).to_json());
   }
   return json;
 }
 
-std::string to_json(const Findings& found) {
-  Json json = json_head("spof", found.topology);
-  json["order"] = found.options.order;
-  if (found.stopped()) {
-    json["stopped_by"] = interrupted_by();
-    json["not_reached"] = found.not_reached;
+std::string format_spof_json(const SpofResult& result) {
+  Json json = report::json_header("spof", result.topology);
+  json["order"] = result.options.max_cut_order;
+  if (result.was_interrupted()) {
+    json["stopped_by"] = stop_reason();
+    json["not_reached"] = result.skipped_services;
   }
   json["services"] = Json::object();
-  for (const Structure& s : found.services) {
+  for (const StructuralAnalysis& s : result.services) {
     json["services"][s.service] = service_json(s);
-    add_pauses(json["services"][s.service], found.simulated.at(s.service));
+    report::add_pauses_json(json["services"][s.service], result.single_failures.at(s.service));
   }
   return json.dump(2) + "\n";
 }
 
-std::string to_csv(const Findings& found) {
-  const auto named = [](const std::string& service, const std::string& component, bool single) {
+std::string format_spof_csv(const SpofResult& result) {
+  const auto make_row = [](const std::string& service, const std::string& component, bool is_spof) {
     return Row{
-        {{"service", service}, {"component", component}, {"single_point", single ? "yes" : "no"}}};
+        {{"service", service}, {"component", component}, {"single_point", is_spof ? "yes" : "no"}}};
   };
-  std::vector<Row> rows{named("", "", false).add(importance_of({}, 0))};
-  for (const Structure& s : found.services) {
+  std::vector<Row> rows{make_row("", "", false).add(report::importance_row({}, 0))};
+  for (const StructuralAnalysis& s : result.services) {
     for (std::uint32_t i = 0; i < s.elements.size(); ++i) {
-      const bool single = std::ranges::count(s.single_points, i, &SinglePoint::element) > 0;
-      rows.push_back(named(s.service, name_of(s, i), single).add(importance_of(s, i)));
+      const bool is_spof = std::ranges::count(s.spofs, i, &Spof::element) > 0;
+      rows.push_back(
+          make_row(s.service, element_name(s, i), is_spof).add(report::importance_row(s, i)));
       for (auto& [column, cell] : rows.back().cells) {
-        if (cell.is_number() && std::isinf(cell.number())) cell = "inf";
+        if (cell.is_number() && std::isinf(cell.as_number())) cell = "inf";
       }
     }
   }
-  return csv_of(rows);
+  return format_csv(rows);
 }
 
 // ---- Text ------------------------------------------------------------------------------------
 
-std::string share(double x) {
+std::string format_share(double x) {
   return x > 0 && x < 0.0005 ? "  <0.1 %" : fmt::format("{:>6.1f} %", 100.0 * x);
 }
 
-std::string gained(double nines) {
+std::string format_nines_gained(double nines) {
   if (std::isinf(nines)) return "all";
   return std::abs(nines) < 0.001   ? "<0.001"
          : std::abs(nines) < 0.095 ? fmt::format("{:+.1g}", nines)
                                    : fmt::format("{:+.2f}", nines);
 }
 
-/// With nine digits: equals do not come in the order of rounding errors.
-double rounded(double x) { return std::stod(fmt::format("{:.8e}", x)); }
+/// Rounds to nine digits, so that rounding errors do not decide the order of equal values.
+double round_for_sorting(double x) { return std::stod(fmt::format("{:.8e}", x)); }
 
-std::string set_text(const Structure& s, const ElementSet& set) {
-  return joined(set, " + ", [&](std::uint32_t e) { return without_domain(name_of(s, e)); });
+std::string format_set(const StructuralAnalysis& s, const ElementSet& set) {
+  return join(set, " + ",
+              [&](std::uint32_t e) { return report::without_domain_prefix(element_name(s, e)); });
 }
 
-std::string cuts_text(const Findings& found, const Structure& s, const Paint& paint) {
-  const bool probable = s.no_probability.empty();
-  std::vector<std::size_t> order(s.cuts.sets.size());
+std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& s,
+                            const report::AnsiStyle& style) {
+  const bool has_probability = s.no_probability_reasons.empty();
+  std::vector<std::size_t> order(s.cut_sets.sets.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  if (probable) {
+  if (has_probability) {
     std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
       return s.cut_probability[a] > s.cut_probability[b];
     });
   }
-  std::string out = paint.heading(
-      fmt::format("minimal cut sets of at most {}", found.options.order),
-      s.cuts.stopped ? fmt::format("  stopped: those of at most {} are all there", s.cuts.searched)
-      : !s.not_seen.empty()             ? "  of the parts that were looked at"
-      : s.elements.size() > s.with_laws ? "  of the components with failure modes"
-      : s.cuts.complete                 ? "  these are all"
-                                        : "  larger ones were not searched");
-  for (const std::size_t i : first_of(order, kMostRows)) {
+  std::string out = style.heading(
+      fmt::format("minimal cut sets of at most {}", result.options.max_cut_order),
+      s.cut_sets.was_interrupted
+          ? fmt::format("  stopped: those of at most {} are all there", s.cut_sets.searched_order)
+      : !s.ignored_causes.empty()                   ? "  of the parts that were looked at"
+      : s.elements.size() > s.failing_element_count ? "  of the components with failure modes"
+      : s.cut_sets.is_complete                      ? "  these are all"
+                                                    : "  larger ones were not searched");
+  for (const std::size_t i : first_n(order, kMaxRows)) {
     out += "  " +
-           (probable ? fmt::format("{:>13}  ", number(s.cut_probability[i])) : std::string("  ")) +
-           set_text(s, s.cuts.sets[i]) + "\n";
+           (has_probability ? fmt::format("{:>13}  ", report::format_number(s.cut_probability[i]))
+                            : std::string("  ")) +
+           format_set(s, s.cut_sets.sets[i]) + "\n";
   }
-  out += paint.more(order.size(), kMostRows, "; --json has them all");
+  out += style.omitted_line(order.size(), kMaxRows, "; --json has them all");
   if (order.empty()) out += "  none\n";
   return out;
 }
 
-std::string importance_text(const Structure& s, const Paint& paint) {
+std::string format_importance(const StructuralAnalysis& s, const report::AnsiStyle& style) {
   std::vector<std::uint32_t> order;
   for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
     if (s.importance[i].birnbaum > 0) order.push_back(i);
   }
   std::ranges::stable_sort(order, [&](std::uint32_t a, std::uint32_t b) {
-    return rounded(s.importance[a].criticality) > rounded(s.importance[b].criticality);
+    return round_for_sorting(s.importance[a].criticality) >
+           round_for_sorting(s.importance[b].criticality);
   });
-  constexpr std::size_t kWidest = 24;  // all of it in 80 columns
+  constexpr std::size_t kMaxNameWidth = 24;  // keeps the table within 80 columns
   std::size_t width = 10;
-  const std::size_t shown = std::min(order.size(), kMostRows);
-  for (std::size_t k = 0; k < shown; ++k) {
-    width = std::clamp(columns(without_domain(name_of(s, order[k]))), width, kWidest);
+  const std::size_t row_count = std::min(order.size(), kMaxRows);
+  for (std::size_t k = 0; k < row_count; ++k) {
+    width =
+        std::clamp(report::display_width(report::without_domain_prefix(element_name(s, order[k]))),
+                   width, kMaxNameWidth);
   }
-  std::string out = "\n  " + paint.bold(padded("importance", width)) +
-                    paint.bold("  criticality  Birnbaum      begins    nines gained if") + "\n  " +
-                    padded("", width) +
-                    paint.bold("                          outages    doubled  repaired in half") +
+  std::string out = "\n  " + style.bold(report::pad_right("importance", width)) +
+                    style.bold("  criticality  Birnbaum      begins    nines gained if") + "\n  " +
+                    report::pad_right("", width) +
+                    style.bold("                          outages    doubled  repaired in half") +
                     "\n";
-  for (std::size_t k = 0; k < shown; ++k) {
+  for (std::size_t k = 0; k < row_count; ++k) {
     const Importance& m = s.importance[order[k]];
-    std::string name = without_domain(name_of(s, order[k]));
-    if (columns(name) > width) name = shortened(name, width);
-    out += fmt::format(
-        "  {}  {}  {:>13}  {}  {:>9}  {:>9}\n", padded(name, width), share(m.criticality),
-        number(m.birnbaum), m.barlow_proschan ? share(*m.barlow_proschan) : "       -",
-        gained(m.nines_gained_if_doubled), gained(m.nines_gained_if_repaired_twice_as_fast));
+    std::string name = report::without_domain_prefix(element_name(s, order[k]));
+    if (report::display_width(name) > width) name = report::truncate_text(name, width);
+    out += fmt::format("  {}  {}  {:>13}  {}  {:>9}  {:>9}\n", report::pad_right(name, width),
+                       format_share(m.criticality), report::format_number(m.birnbaum),
+                       m.barlow_proschan ? format_share(*m.barlow_proschan) : "       -",
+                       format_nines_gained(m.nines_gained_if_duplicated),
+                       format_nines_gained(m.nines_gained_half_mttr));
   }
-  return out + paint.more(order.size(), shown, "; --json has all, and more measures");
+  return out + style.omitted_line(order.size(), row_count, "; --json has all, and more measures");
 }
 
-std::string work_text(const Structure& s, const Paint& paint) {
+std::string format_maintenance(const StructuralAnalysis& s, const report::AnsiStyle& style) {
   std::string out;
-  std::string work;
-  for (const WorkWindow& window : first_of(s.during_work, kMostRows)) {
-    if (window.work != work) {
-      work = window.work;
-      out += "\n  " + paint.warm("single points of failure during " + work) + "\n";
+  std::string maintenance;
+  for (const MaintenanceWindow& window : first_n(s.risky_windows, kMaxRows)) {
+    if (window.maintenance_name != maintenance) {
+      maintenance = window.maintenance_name;
+      out += "\n  " + style.warning("single points of failure during " + maintenance) + "\n";
     }
-    const std::string away = joined(window.away, " + ");
-    out += window.stands ? fmt::format("    {}  {}\n", joined(window.single_points, ", "),
-                                       paint.faint("while " + away + " is away"))
-                         : fmt::format("    {}\n", paint.bad("without " + away + " it is down"));
+    const std::string out_of_service = join(window.out_of_service, " + ");
+    out += window.is_available
+               ? fmt::format("    {}  {}\n", join(window.new_spofs, ", "),
+                             style.faint("while " + out_of_service + " is away"))
+               : fmt::format("    {}\n", style.bad("without " + out_of_service + " it is down"));
   }
-  if (s.during_work.size() > kMostRows) {
-    out += paint.faint(
-        fmt::format("    and {} more; --json has all\n", s.during_work.size() - kMostRows));
+  if (s.risky_windows.size() > kMaxRows) {
+    out += style.faint(
+        fmt::format("    and {} more; --json has all\n", s.risky_windows.size() - kMaxRows));
   }
   return out;
 }
 
-std::string service_text(const Findings& found, const Structure& s, const Paint& paint) {
+std::string format_availability(const SpofResult& result, const StructuralAnalysis& s,
+                                const report::AnsiStyle& style) {
   std::string out;
-  if (found.services.size() > 1) out += "\n" + paint.bold(s.service) + "\n";
-  if (s.single_points.empty()) {
-    const std::string none = "no single point of failure";
-    out += "  " +
-           (s.stopped             ? paint.warm(none + " found before the search was stopped")
-            : !s.has_other_causes ? paint.good(none)
-                                  : paint.warm(none + " among its parts")) +
-           "\n";
-  } else {
-    out += "  " + paint.bad(counted(s.single_points.size(), "single point") + " of failure") + "\n";
-    std::size_t width = 0;
-    for (const SinglePoint& p : s.single_points) {
-      width = std::max(width, columns(without_domain(name_of(s, p.element))));
-    }
-    for (const SinglePoint& p : s.single_points) {
-      out += fmt::format("  {}  {}\n",
-                         paint.bold(padded(without_domain(name_of(s, p.element)), width)),
-                         paint.faint("without it " + p.why));
-    }
-  }
-  const Wording english(Language::english);
-  const std::vector<Pause>& pauses = found.simulated.at(s.service).pauses;
-  if (!pauses.empty()) out += "\n  " + paint.warm("pauses after the failure of one part") + "\n";
-  for (const std::string& line : pause_phrases(english, pauses, kMostRows))
-    out += "    " + line + "\n";
-  out += work_text(s, paint);
-  if (!s.not_seen.empty()) {
-    out += "\n  " +
-           paint.warm(s.has_other_causes ? "not looked at; these may take the service down, too"
-                                         : "not looked at for sets of two or more failures") +
-           "\n";
-    for (const std::string& what : s.not_seen) out += "    " + what + "\n";
-  }
-  if (!s.no_probability.empty()) {
-    out += "\n  " + paint.warm("no probabilities, because") + "\n";
-    for (const std::string& why : s.no_probability) out += "    " + why + "\n";
-    out += paint.faint("    `nines solve` and `nines run` take time into account\n");
-  } else if (s.exact() && s.unavailability_low == 0.0) {
-    out += s.single_points.empty() ? "\n  no failure takes the service down\n"
-                                   : "\n  the topology does not say how often it fails\n";
-  } else if (s.exact()) {
+  if (!s.no_probability_reasons.empty()) {
+    out += "\n  " + style.warning("no probabilities, because") + "\n";
+    for (const std::string& reason : s.no_probability_reasons) out += "    " + reason + "\n";
+    out += style.faint("    `nines solve` and `nines run` take time into account\n");
+  } else if (s.is_exact() && s.unavailability_low == 0.0) {
+    out += s.spofs.empty() ? "\n  no failure takes the service down\n"
+                           : "\n  the topology does not say how often it fails\n";
+  } else if (s.is_exact()) {
     const double u = s.unavailability_low;
-    out += "\n" + row(found.options.at.empty() ? "availability" : "at " + found.options.at,
-                      paint.bold(percent(1.0 - u, 5e-4 * u) + " %") + "   " +
-                          paint.bold(nines_text(-std::log10(u), 4) + " nines"));
-    out += row("unavailability", without_exponent(u, 10));
-    if (is_negligible(u)) out += row("", kNegligibleWords);
-    if (s.outages_per_s) out += row("outages", number(*s.outages_per_s * kYear_s) + " a year");
+    out += "\n" +
+           report::row(result.options.time.empty() ? "availability" : "at " + result.options.time,
+                       style.bold(report::format_percent(1.0 - u, 5e-4 * u) + " %") + "   " +
+                           style.bold(report::format_nines(-std::log10(u), 4) + " nines"));
+    out += report::row("unavailability", report::format_decimal(u, 10));
+    if (is_negligible(u)) out += report::row("", report::kNegligibleNote);
+    if (s.outages_per_s)
+      out += report::row("outages", report::format_number(*s.outages_per_s * kYear_s) + " a year");
   } else {
-    out += "\n" + row("unavailability",
-                      fmt::format("between {} and {}", without_exponent(s.unavailability_low, 6),
-                                  without_exponent(s.unavailability_high, 6)));
-    out += row("", paint.faint("bounds: the exact value has too many states"));
+    out += "\n" + report::row("unavailability",
+                              fmt::format("between {} and {}",
+                                          report::format_decimal(s.unavailability_low, 6),
+                                          report::format_decimal(s.unavailability_high, 6)));
+    out += report::row("", style.faint("bounds: the exact value has too many states"));
   }
-  out += cuts_text(found, s, paint);
-  if (s.paths) {
-    out += paint.heading(fmt::format("minimal path sets: {}", s.paths->sets.size()));
-    for (const ElementSet& path : first_of(s.paths->sets, kMostRows))
-      out += "  " + set_text(s, path) + "\n";
-    out += paint.more(s.paths->sets.size(), kMostRows, "; --json has them all");
-  }
-  if (!s.importance.empty()) out += importance_text(s, paint);
   return out;
 }
 
-std::string to_text(const Findings& found, const Paint& paint) {
-  std::string out = paint.bold(found.topology.name) + "   structure\n";
-  if (!found.topology.title.empty()) out += paint.faint(found.topology.title) + "\n";
-  if (found.stopped()) out += paint.bad("interrupted: partial result") + "\n";
-  if (!found.not_reached.empty()) {
-    out += paint.faint(fmt::format(
-               "not looked at: '{}'{}", found.not_reached.front(),
-               found.not_reached.size() == 1
+std::string format_service(const SpofResult& result, const StructuralAnalysis& s,
+                           const report::AnsiStyle& style) {
+  std::string out;
+  if (result.services.size() > 1) out += "\n" + style.bold(s.service) + "\n";
+  if (s.spofs.empty()) {
+    const std::string no_spof_text = "no single point of failure";
+    out += "  " +
+           (s.was_interrupted ? style.warning(no_spof_text + " found before the search was stopped")
+            : !s.has_ignored_single_cause ? style.good(no_spof_text)
+                                          : style.warning(no_spof_text + " among its parts")) +
+           "\n";
+  } else {
+    out += "  " + style.bad(report::format_count(s.spofs.size(), "single point") + " of failure") +
+           "\n";
+    std::size_t width = 0;
+    for (const Spof& p : s.spofs) {
+      width = std::max(
+          width, report::display_width(report::without_domain_prefix(element_name(s, p.element))));
+    }
+    for (const Spof& p : s.spofs) {
+      out += fmt::format("  {}  {}\n",
+                         style.bold(report::pad_right(
+                             report::without_domain_prefix(element_name(s, p.element)), width)),
+                         style.faint("without it " + p.reason));
+    }
+  }
+  const report::Localiser english(report::Language::english);
+  const std::vector<ServicePause>& pauses = result.single_failures.at(s.service).pauses;
+  if (!pauses.empty()) out += "\n  " + style.warning("pauses after the failure of one part") + "\n";
+  for (const std::string& line : report::pause_phrases(english, pauses, kMaxRows))
+    out += "    " + line + "\n";
+  out += format_maintenance(s, style);
+  if (!s.ignored_causes.empty()) {
+    out += "\n  " +
+           style.warning(s.has_ignored_single_cause
+                             ? "not looked at; these may take the service down, too"
+                             : "not looked at for sets of two or more failures") +
+           "\n";
+    for (const std::string& cause : s.ignored_causes) out += "    " + cause + "\n";
+  }
+  out += format_availability(result, s, style);
+  out += format_cut_sets(result, s, style);
+  if (s.path_sets) {
+    out += style.heading(fmt::format("minimal path sets: {}", s.path_sets->sets.size()));
+    for (const ElementSet& path : first_n(s.path_sets->sets, kMaxRows))
+      out += "  " + format_set(s, path) + "\n";
+    out += style.omitted_line(s.path_sets->sets.size(), kMaxRows, "; --json has them all");
+  }
+  if (!s.importance.empty()) out += format_importance(s, style);
+  return out;
+}
+
+std::string format_spof_text(const SpofResult& result, const report::AnsiStyle& style) {
+  std::string out = style.bold(result.topology.name) + "   structure\n";
+  if (!result.topology.title.empty()) out += style.faint(result.topology.title) + "\n";
+  if (result.was_interrupted()) out += style.bad("interrupted: partial result") + "\n";
+  if (!result.skipped_services.empty()) {
+    out += style.faint(fmt::format(
+               "not looked at: '{}'{}", result.skipped_services.front(),
+               result.skipped_services.size() == 1
                    ? ""
-                   : fmt::format(" and {} more services", found.not_reached.size() - 1))) +
+                   : fmt::format(" and {} more services", result.skipped_services.size() - 1))) +
            "\n";
   }
-  if (found.services.size() == 1) out += "\n";
-  for (const Structure& s : found.services) out += service_text(found, s, paint);
-  const std::string assumed = assumed_placement(Wording(Language::english), found.topology);
-  if (!assumed.empty()) out += "\n" + paint.warm(assumed) + "\n";
+  if (result.services.size() == 1) out += "\n";
+  for (const StructuralAnalysis& s : result.services) out += format_service(result, s, style);
+  const std::string placement_note =
+      report::assumed_placement_text(report::Localiser(report::Language::english), result.topology);
+  if (!placement_note.empty()) out += "\n" + style.warning(placement_note) + "\n";
   out += "\n" +
-         paint.faint(
+         style.faint(
              "single failures are simulated; cut sets assume that every failover has happened") +
          "\n";
   return out;
 }
 
-/// Returns nothing if it is interrupted.
-std::map<std::string, SingleFailures> single_failures_by_name(const Prepared& topology,
+/// Simulates each single failure. Returns results by service name; an empty map if interrupted.
+std::map<std::string, SingleFailures> single_failures_by_name(const PreparedTopology& topology,
                                                               StatusLine& status) {
   std::map<std::string, SingleFailures> by_name;
   status.show("failing each part", {});
   try {
-    std::vector<SingleFailures> all = simulate_single_failures(topology, &interrupted());
-    for (std::size_t s = 0; s < all.size(); ++s)
-      by_name[topology.services[s].name] = std::move(all[s]);
-  } catch (const Interrupted&) {  // all services are then listed as not reached
+    std::vector<SingleFailures> by_service = simulate_single_failures(topology, &interrupt_flag());
+    for (std::size_t s = 0; s < by_service.size(); ++s)
+      by_name[topology.services[s].name] = std::move(by_service[s]);
+  } catch (const Interrupted&) {  // the caller then lists all services as skipped
   }
   return by_name;
 }
 
-int find(const SpofOptions& options) {
-  const PreparedPtr topology = load_and_say(options.file, options.what_if).topology;
+int execute_spof(const SpofOptions& options) {
+  const PreparedTopologyPtr topology = load_and_report(options.file, options.what_if).topology;
   if (!topology) return kBadInput;
-  StructureQuestion question;
-  question.order = options.order;
-  question.paths = options.paths;
-  if (!options.at.empty()) question.at_s = duration_option("--at", options.at);
-  StatusLine status(options.look);
-  question.progress = status.teller();
-  question.interrupted = &interrupted();
-  question.wiring = std::make_shared<const Wiring>(*topology);
-  Findings found{*topology, options, {}, {}, single_failures_by_name(*topology, status)};
+  StructureOptions analysis_options;
+  analysis_options.max_cut_order = options.max_cut_order;
+  analysis_options.list_path_sets = options.list_path_sets;
+  if (!options.time.empty()) analysis_options.at_s = parse_duration_option("--at", options.time);
+  StatusLine status(options.output);
+  analysis_options.progress = status.progress_callback();
+  analysis_options.interrupted = &interrupt_flag();
+  analysis_options.wiring = std::make_shared<const Wiring>(*topology);
+  SpofResult result{*topology, options, {}, {}, single_failures_by_name(*topology, status)};
   std::vector<std::string> names;
   for (std::size_t s = 0; s < topology->services.size(); ++s) {
     names.push_back(topology->services[s].name);
     if (!options.service.empty() && names.back() != options.service) continue;
-    if (interrupted().load()) {
-      found.not_reached.push_back(names.back());
+    if (interrupt_flag().load()) {
+      result.skipped_services.push_back(names.back());
       continue;
     }
-    found.services.push_back(
-        structure_of(*topology, s, question, found.simulated.at(names.back())));
-    take_time_to_stop();  // there is something to write
+    result.services.push_back(structure_with_spofs(*topology, s, analysis_options,
+                                                   result.single_failures.at(names.back())));
+    enable_graceful_stop();  // there is now a result to write
   }
   status.clear();
-  if (found.services.empty() && found.not_reached.empty()) {
-    throw UsageError(fmt::format("--service: no service is called '{}'\nhint: {}", options.service,
-                                 suggest(options.service, names)));
+  if (result.services.empty() && result.skipped_services.empty()) {
+    throw report::UsageError(fmt::format("--service: no service is called '{}'\nhint: {}",
+                                         options.service, suggestion_for(options.service, names)));
   }
-  std::vector<std::size_t> marked;
-  bool any = false;
-  for (const Structure& s : found.services) {
-    for (const SinglePoint& point : s.single_points) {
-      marked.push_back(s.elements[point.element].component);
+  std::vector<std::size_t> spof_components;
+  bool has_spof = false;
+  for (const StructuralAnalysis& s : result.services) {
+    for (const Spof& spof : s.spofs) {
+      spof_components.push_back(s.elements[spof.element].component);
     }
-    any = any || !marked.empty() || s.has_other_causes;
+    has_spof = has_spof || !spof_components.empty() || s.has_ignored_single_cause;
   }
-  if (!options.svg.empty()) {
-    check_output(options.svg, {options.file});
-    write_output(options.svg, svg_of(dot_of(*topology, marked)));
+  if (!options.svg_path.empty()) {
+    report::check_output_path(options.svg_path, {options.file});
+    report::write_output(options.svg_path, render_svg(format_dot(*topology, spof_components)));
   }
-  write_output("-", options.dot         ? dot_of(*topology, marked)
-                    : options.look.json ? to_json(found)
-                    : options.look.csv  ? to_csv(found)
-                                        : to_text(found, Paint(options.look)));
-  if (found.stopped()) return interrupted_exit_code();
-  return options.check && any ? kAnswerIsNo : kDone;
+  report::write_output("-", options.print_dot     ? format_dot(*topology, spof_components)
+                            : options.output.json ? format_spof_json(result)
+                            : options.output.csv
+                                ? format_spof_csv(result)
+                                : format_spof_text(result, report::AnsiStyle(options.output)));
+  if (result.was_interrupted()) return interrupted_exit_code();
+  return options.fail_on_spof && has_spof ? kCheckFailed : kSuccess;
 }
 
 }  // namespace
 
-void add_spof(Command& program) {
+void add_spof_command(Command& program) {
   auto options = std::make_shared<SpofOptions>();
   Command command =
-      program.command("spof", "Find single points of failure, cut sets and importance");
-  command.footer(
+      program.add_subcommand("spof", "Find single points of failure, cut sets and importance");
+  command.set_footer(
       "Example:\n  nines spof san-hidden-spof\n  nines spof shop.yaml --order 4 --svg shop.svg\n");
-  add_topology(command, options->file, options->what_if);
-  command.option("--service", options->service, "Name of the only service to look at");
-  command.option("--order", options->order, "Largest size of the cut sets to list (3)")
-      .between(std::size_t{1}, std::size_t{64});
-  command.flag("--paths", options->paths, "Also list minimal path sets");
-  command.option("--at", options->at,
-                 "Time from new at which to give probabilities (the long run)");
-  command.flag(
-      "--check", options->check,
+  add_topology_options(command, options->file, options->what_if);
+  command.add_option("--service", options->service, "Name of the only service to look at");
+  command.add_option("--order", options->max_cut_order, "Largest size of the cut sets to list (3)")
+      .in_range(std::size_t{1}, std::size_t{64});
+  command.add_flag("--paths", options->list_path_sets, "Also list minimal path sets");
+  command.add_option("--at", options->time,
+                     "Time from new at which to give probabilities (the long run)");
+  command.add_flag(
+      "--check", options->fail_on_spof,
       "Exit with 1 if there is a single point of failure, or a single cause that was not examined");
-  add_look(command, options->look, "the importance of components");
-  command.flag("--dot", options->dot, "Print a drawing for Graphviz, with SPOFs marked")
+  add_output_options(command, options->output, "the importance of components");
+  command.add_flag("--dot", options->print_dot, "Print a drawing for Graphviz, with SPOFs marked")
       .excludes("--json")
       .excludes("--csv");
-  command.option("--svg", options->svg, "Write the drawing to this file, as SVG");
-  add_time_limit(command);
-  command.action([options] { return find(*options); });
+  command.add_option("--svg", options->svg_path, "Write the drawing to this file, as SVG");
+  add_time_limit_option(command);
+  command.set_action([options] { return execute_spof(*options); });
 }
 
 }  // namespace nines::cli

@@ -13,293 +13,316 @@
 #include "studies/report/output.hpp"
 #include "studies/report/report.hpp"
 #include "studies/report/study_output.hpp"
-#include "studies/study/continuity.hpp"
 #include "studies/study/merge.hpp"
+#include "studies/study/resume.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::cli {
 namespace {
 
 struct StoreOptions {
-  std::string store;
-  std::vector<std::string> parts;
-  std::string out;
-  std::uint64_t design = 0;
-  unsigned archive = 0;  ///< 0: not given
-  bool no_figures = false;
-  Look look;
+  std::string store_path;
+  std::vector<std::string> shard_paths;
+  std::string output_path;
+  std::uint64_t design_number = 0;
+  unsigned archive_number = 0;  ///< 0 if `--archive` was not given
+  bool omit_charts = false;
+  report::OutputOptions output;
 };
 
-/// Returns the distinct simulators of the designs of a study or an archive.
-std::vector<std::string> simulators_of(const Store& store) {
+/// Returns the distinct versions of nines that simulated the designs of a store or an archive.
+std::vector<std::string> simulator_versions(const Store& store) {
   std::vector<std::string> names;
   for (const StoredDesign& design : store.designs()) {
-    if (!design.simulator.empty() && !contains(names, design.simulator)) {
-      names.push_back(design.simulator);
+    if (!design.releases.empty() && !contains(names, design.releases)) {
+      names.push_back(design.releases);
     }
   }
   return names;
 }
 
-/// Returns "3 designs, 30 blocks, by nines 0.1.0".
-std::string contents_of(const Store& archive) {
-  return fmt::format("{}, {}, by nines {}", counted(archive.designs().size(), "design"),
-                     counted(archive.plain_blocks(), "block"),
-                     fmt::join(simulators_of(archive), "; "));
+/// Returns a text such as "3 designs, 30 blocks, by nines 0.1.0".
+std::string describe_archive(const Store& archive) {
+  return fmt::format("{}, {}, by nines {}",
+                     report::format_count(archive.designs().size(), "design"),
+                     report::format_count(archive.count_plain_blocks(), "block"),
+                     fmt::join(simulator_versions(archive), "; "));
 }
 
-std::string export_command(const Store& archive) {
-  return fmt::format("nines study export {} --archive {}", shell_path(archive.path()),
+std::string export_command_line(const Store& archive) {
+  return fmt::format("nines study export {} --archive {}", shell_quote_path(archive.path()),
                      archive.archive_number());
 }
 
 void check_archive_option(const Store& store, unsigned number) {
-  const std::vector<std::uint32_t> numbers = store.archives();
+  const std::vector<std::uint32_t> numbers = store.archive_numbers();
   if (contains(numbers, number)) return;
-  throw UsageError(fmt::format(
+  throw report::UsageError(fmt::format(
       "--archive is {}; {} has {}", number, store.path(),
       numbers.empty() ? "no archive" : fmt::format("these: {}", fmt::join(numbers, ", "))));
 }
 
 Json archives_json(const Store& store) {
-  Json all = Json::array();
-  for (const std::uint32_t number : store.archives()) {
+  Json archives = Json::array();
+  for (const std::uint32_t number : store.archive_numbers()) {
     const Store archive = store.archive(number);
     Json designs = Json::array();
     for (const StoredDesign& design : archive.designs()) {
-      designs.push_back({{"design", design.number + 1},
-                         {"label", design.label},
-                         {"simulator", design.simulator}});
+      designs.push_back(
+          {{"design", design.index + 1}, {"label", design.label}, {"simulator", design.releases}});
     }
-    all.push_back({{"archive", number}, {"blocks", archive.plain_blocks()}, {"designs", designs}});
+    archives.push_back(
+        {{"archive", number}, {"blocks", archive.count_plain_blocks()}, {"designs", designs}});
   }
-  return all;
+  return archives;
 }
 
-int status(const StoreOptions& options) {
-  const Store store = Store::open(options.store, Store::Access::read);
-  const LoadedStudy loaded = study_of(store);
+int execute_status(const StoreOptions& options) {
+  const Store store = Store::open(options.store_path, Store::Access::read);
+  const LoadedStudy loaded = load_stored_study(store);
   const Study& study = *loaded.study;
-  const std::size_t all = store.plain_blocks();
-  const Shard shard = store.shard();
-  const std::size_t done = store.designs_done();
-  const std::vector<std::string> simulators = simulators_of(store);
-  if (options.look.json) {
+  const std::size_t blocks_done = store.count_plain_blocks();
+  const StoreShard shard = store.shard();
+  const std::size_t designs_done = store.count_finished_designs();
+  const std::vector<std::string> simulators = simulator_versions(store);
+  if (options.output.json) {
     Json json = {{"schema_version", 1},
                  {"command", "study status"},
                  {"study", study.name},
                  {"designs", study.designs.size()},
-                 {"designs_done", done},
-                 {"blocks_done", all},
-                 {"shard", fmt::format("{}/{}", shard.i, shard.of)}};
+                 {"designs_done", designs_done},
+                 {"blocks_done", blocks_done},
+                 {"shard", fmt::format("{}/{}", shard.number, shard.count)}};
     json["simulators"] = Json::array();
     for (const std::string& name : simulators) json["simulators"].push_back(name);
     json["archives"] = archives_json(store);
     fmt::print("{}\n", json.dump(2));
-    return kDone;
+    return kSuccess;
   }
-  const Paint paint(options.look);
-  fmt::print("{}\n", paint.bold(study.title.empty() ? study.name : study.title));
-  fmt::print("  {} of {} done; {} of {} runs\n", done, counted(study.designs.size(), "design"),
-             counted(all, "block"), kRunsPerBlock);
+  const report::AnsiStyle style(options.output);
+  fmt::print("{}\n", style.bold(study.title.empty() ? study.name : study.title));
+  fmt::print("  {} of {} done; {} of {} runs\n", designs_done,
+             report::format_count(study.designs.size(), "design"),
+             report::format_count(blocks_done, "block"), kRunsPerBlock);
   if (!simulators.empty() && simulators != std::vector{version_with_commit()}) {
     fmt::print("  simulated by nines {}\n", fmt::join(simulators, "; "));
   }
-  if (shard.of > 1) fmt::print("  part {} of {}\n", shard.i, shard.of);
-  if (shard.of == 1 && done < study.designs.size()) {
-    fmt::print("  to go on: nines study resume {}\n", shell_path(options.store));
+  if (shard.count > 1) fmt::print("  part {} of {}\n", shard.number, shard.count);
+  if (shard.count == 1 && designs_done < study.designs.size()) {
+    fmt::print("  to go on: nines study resume {}\n", shell_quote_path(options.store_path));
   }
-  for (const std::uint32_t number : store.archives()) {
+  for (const std::uint32_t number : store.archive_numbers()) {
     const Store archive = store.archive(number);
-    fmt::print("  archive {}: {}\n    {}\n", number, contents_of(archive), export_command(archive));
+    fmt::print("  archive {}: {}\n    {}\n", number, describe_archive(archive),
+               export_command_line(archive));
   }
-  return kDone;
+  return kSuccess;
 }
 
 /// Returns the paths that an export must not overwrite: the store and the files of its study.
-std::vector<std::string> inputs_of(const Store& store) {
+std::vector<std::string> input_paths(const Store& store) {
   const StudyTexts texts = store.texts();
   return {store.path(), texts.path, texts.topology_path, texts.catalogue_path};
 }
 
-int export_store(const StoreOptions& options) {
-  const Store current = Store::open(options.store, Store::Access::read);
-  if (options.archive != 0) check_archive_option(current, options.archive);
-  const Store store = current.archive(options.archive);
-  check_output(options.out, inputs_of(store));
-  const LoadedStudy loaded = study_of(store);
-  if (options.design != 0) {
-    if (options.design > loaded.study->designs.size()) {
-      throw UsageError(fmt::format("--design is {}; the study has {}", options.design,
-                                   loaded.study->designs.size()));
+int execute_export(const StoreOptions& options) {
+  const Store current = Store::open(options.store_path, Store::Access::read);
+  if (options.archive_number != 0) check_archive_option(current, options.archive_number);
+  const Store store = current.archive(options.archive_number);
+  report::check_output_path(options.output_path, input_paths(store));
+  const LoadedStudy loaded = load_stored_study(store);
+  if (options.design_number != 0) {
+    if (options.design_number > loaded.study->designs.size()) {
+      throw report::UsageError(fmt::format("--design is {}; the study has {}",
+                                           options.design_number, loaded.study->designs.size()));
     }
-    const Loaded design = design_document(*loaded.study, *loaded.base, options.design - 1);
+    const LoadResult design =
+        load_design_topology(*loaded.study, *loaded.base, options.design_number - 1);
     if (!design.topology) {
-      throw StoreError(fmt::format("{}: design {} is no valid topology:\n{}", options.store,
-                                   options.design, render(design.diagnostics, design.source)));
+      throw StoreError(fmt::format("{}: design {} is no valid topology:\n{}", options.store_path,
+                                   options.design_number,
+                                   format_diagnostics(design.errors, design.source)));
     }
-    write_output(options.out, write_yaml(*design.topology, design.files));
-    return kDone;
+    report::write_output(options.output_path, write_yaml(*design.topology, design.files));
+    return kSuccess;
   }
-  CompiledDesigns designs(loaded);
-  const StudyAnswer answer = answer_of(designs, store);
-  write_output(options.out, options.look.csv || options.look.table
-                                ? study_csv(loaded, answer, options.look.table)
-                                : study_json(loaded, answer));
-  return kDone;
+  DesignCache designs(loaded);
+  const StudyEstimates estimates = estimate_study(designs, store);
+  report::write_output(options.output_path,
+                       options.output.csv || options.output.dataframe_csv
+                           ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
+                           : report::study_json(loaded, estimates));
+  return kSuccess;
 }
 
-int report(const StoreOptions& options) {
-  StoreOptions to = options;
-  if (to.out.empty()) to.out = std::filesystem::path(options.store).stem().string() + ".html";
-  const Store store = Store::open(options.store, Store::Access::read);
-  check_output(to.out, inputs_of(store));
-  const LoadedStudy loaded = study_of(store);
-  CompiledDesigns designs(loaded);
-  const StudyAnswer answer = answer_of(designs, store);
-  std::vector<ReportFigure> figures;
-  if (!options.no_figures) figures = Drawing({options.store}).figures();
+int execute_report(const StoreOptions& options) {
+  StoreOptions resolved = options;
+  if (resolved.output_path.empty())
+    resolved.output_path = std::filesystem::path(options.store_path).stem().string() + ".html";
+  const Store store = Store::open(options.store_path, Store::Access::read);
+  report::check_output_path(resolved.output_path, input_paths(store));
+  const LoadedStudy loaded = load_stored_study(store);
+  DesignCache designs(loaded);
+  const StudyEstimates estimates = estimate_study(designs, store);
+  std::vector<report::ReportChart> charts;
+  if (!options.omit_charts) charts = report::ChartRenderer({options.store_path}).wait_for_charts();
   const std::vector<std::string> commands{
-      fmt::format("nines study run {} --store {}", shell_path(loaded.texts.path),
-                  shell_path(options.store)),
-      fmt::format("nines study report {} -o {}", shell_path(options.store), shell_path(to.out))};
-  write_output(to.out,
-               report_html({loaded, answer, std::move(figures), commands, store.machine()}));
-  if (to.out != "-" && !options.look.quiet) say("{}\n", to.out);
-  return kDone;
+      fmt::format("nines study run {} --store {}", shell_quote_path(loaded.texts.path),
+                  shell_quote_path(options.store_path)),
+      fmt::format("nines study report {} -o {}", shell_quote_path(options.store_path),
+                  shell_quote_path(resolved.output_path))};
+  report::write_output(
+      resolved.output_path,
+      report::report_html({loaded, estimates, std::move(charts), commands, store.machine()}));
+  if (resolved.output_path != "-" && !options.output.quiet)
+    report::print_stderr("{}\n", resolved.output_path);
+  return kSuccess;
 }
 
-int merge(const StoreOptions& options) {
-  std::vector<Store> parts;
-  for (const std::string& part : options.parts) {
-    parts.push_back(Store::open(part, Store::Access::read));
+int execute_merge(const StoreOptions& options) {
+  std::vector<Store> shards;
+  for (const std::string& shard_path : options.shard_paths) {
+    shards.push_back(Store::open(shard_path, Store::Access::read));
   }
-  StatusLine status(options.look);
-  const MergedStore merged = merge_stores(options.store, parts, replay_options(0, status));
+  StatusLine status(options.output);
+  const MergedStore merged =
+      merge_stores(options.store_path, shards, make_replay_options(0, status));
   status.clear();
-  if (!merged.restarted.empty()) {
-    say_restarted(options.store, merged.restarted);
-    const Store all = Store::open(options.store, Store::Access::read);
-    for (const std::uint32_t number : all.archives()) say_archived(all.archive(number));
+  if (!merged.restarted_designs.empty()) {
+    report_restarted(options.store_path, merged.restarted_designs);
+    const Store merged_store = Store::open(options.store_path, Store::Access::read);
+    for (const std::uint32_t number : merged_store.archive_numbers())
+      report_archived(merged_store.archive(number));
   }
-  if (options.look.quiet) return kDone;
+  if (options.output.quiet) return kSuccess;
   const StudyProgress& p = merged.progress;
-  say("{}: {} of {}; {} of {} done\n", options.store, counted(p.blocks_done, "block"),
-      counted(parts.size(), "part"), p.designs_done, counted(p.designs, "design"));
+  report::print_stderr("{}: {} of {}; {} of {} done\n", options.store_path,
+                       report::format_count(p.blocks_done, "block"),
+                       report::format_count(shards.size(), "part"), p.designs_done,
+                       report::format_count(p.designs, "design"));
   if (p.designs_done < p.designs) {
-    say("What is missing: nines study resume {}\n", shell_path(options.store));
+    report::print_stderr("What is missing: nines study resume {}\n",
+                         shell_quote_path(options.store_path));
   }
-  return kDone;
+  return kSuccess;
 }
 
-int prune(const StoreOptions& options) {
+int execute_prune(const StoreOptions& options) {
   {
-    // Opening for writing would migrate an older store, which has nothing to delete.
-    const Store store = Store::open(options.store, Store::Access::read);
-    if (options.archive != 0) check_archive_option(store, options.archive);
-    if (store.archives().empty()) {
-      say("{} has no archive\n", options.store);
-      return kDone;
+    // Check read-only first: opening for writing would migrate an old store that has no archives.
+    const Store store = Store::open(options.store_path, Store::Access::read);
+    if (options.archive_number != 0) check_archive_option(store, options.archive_number);
+    if (store.archive_numbers().empty()) {
+      report::print_stderr("{} has no archive\n", options.store_path);
+      return kSuccess;
     }
   }
-  Store store = Store::open(options.store, Store::Access::write);
+  Store store = Store::open(options.store_path, Store::Access::write);
   const std::vector<std::uint32_t> numbers =
-      options.archive != 0 ? std::vector<std::uint32_t>{options.archive} : store.archives();
-  std::string deleted;
+      options.archive_number != 0 ? std::vector<std::uint32_t>{options.archive_number}
+                                  : store.archive_numbers();
+  std::string messages;
   for (const std::uint32_t number : numbers) {
-    deleted += fmt::format("Deleted archive {}: {}\n", number, contents_of(store.archive(number)));
+    messages +=
+        fmt::format("Deleted archive {}: {}\n", number, describe_archive(store.archive(number)));
   }
   store.delete_archives(numbers);
-  say("{}", deleted);
-  return kDone;
+  report::print_stderr("{}", messages);
+  return kSuccess;
 }
 
 void add_archive_option(Command& command, StoreOptions& options, const std::string& help) {
-  command.option("--archive", options.archive, help).between(1U, 1'000'000U);
+  command.add_option("--archive", options.archive_number, help).in_range(1U, 1'000'000U);
 }
 
 }  // namespace
 
-ReplayOptions replay_options(unsigned threads, StatusLine& status) {
-  return {threads, &interrupted(),
-          [&status](double share) { status.show("checking stored results", share); }};
+ReplayOptions make_replay_options(unsigned threads, StatusLine& status) {
+  return {threads, &interrupt_flag(), [&status](double fraction_done) {
+            status.show("checking stored results", fraction_done);
+          }};
 }
 
-void say_restarted(const std::string& store_path, const std::vector<std::uint32_t>& designs) {
-  constexpr std::size_t kMostNamed = 10;
+void report_restarted(const std::string& store_path, const std::vector<std::uint32_t>& designs) {
+  constexpr std::size_t kMaxListed = 10;
   std::vector<std::string> names;
-  for (const std::uint32_t design : first_of(designs, kMostNamed)) {
+  for (const std::uint32_t design : first_n(designs, kMaxListed)) {
     names.push_back(std::to_string(design + 1));
   }
-  const std::size_t more = designs.size() - names.size();
-  const bool is_one = designs.size() == 1;
-  say("{}: {} {}{} {} again, because this nines does not reproduce {} stored results.\n",
-      store_path, is_one ? "design" : "designs", fmt::format("{}", fmt::join(names, ", ")),
-      more > 0 ? fmt::format(" and {} more", grouped(more)) : "", is_one ? "starts" : "start",
-      is_one ? "its" : "their");
+  const std::size_t unlisted = designs.size() - names.size();
+  const bool is_singular = designs.size() == 1;
+  report::print_stderr(
+      "{}: {} {}{} {} again, because this nines does not reproduce {} stored results.\n",
+      store_path, is_singular ? "design" : "designs", fmt::format("{}", fmt::join(names, ", ")),
+      unlisted > 0 ? fmt::format(" and {} more", report::format_integer(unlisted)) : "",
+      is_singular ? "starts" : "start", is_singular ? "its" : "their");
 }
 
-void say_restarted(const Store& archive) {
+void report_restarted(const Store& archive) {
   std::vector<std::uint32_t> designs;
-  for (const StoredDesign& design : archive.designs()) designs.push_back(design.number);
-  say_restarted(archive.path(), designs);
-  say_archived(archive);
+  for (const StoredDesign& design : archive.designs()) designs.push_back(design.index);
+  report_restarted(archive.path(), designs);
+  report_archived(archive);
 }
 
-void say_archived(const Store& archive) {
-  say("Archive {} keeps the earlier results: {}.\n", archive.archive_number(),
-      contents_of(archive));
-  if (!archive.texts().plan_seed) say("To see them: {}\n", export_command(archive));
+void report_archived(const Store& archive) {
+  report::print_stderr("Archive {} keeps the earlier results: {}.\n", archive.archive_number(),
+                       describe_archive(archive));
+  if (!archive.texts().plan_seed)
+    report::print_stderr("To see them: {}\n", export_command_line(archive));
 }
 
 void add_store_commands(Command& study) {
   auto options = std::make_shared<StoreOptions>();
-  Command state = study.command("status", "Show how far a study is");
-  state.footer("Example:\n  nines study status mine.db\n");
-  state.option("store", options->store, "Store of a study").required();
-  state.flag("--json", options->look.json, "Print JSON");
-  add_color(state, options->look);
-  state.action([options] { return status(*options); });
+  Command status_command = study.add_subcommand("status", "Show how far a study is");
+  status_command.set_footer("Example:\n  nines study status mine.db\n");
+  status_command.add_option("store", options->store_path, "Store of a study").required();
+  status_command.add_flag("--json", options->output.json, "Print JSON");
+  add_color_option(status_command, options->output);
+  status_command.set_action([options] { return execute_status(*options); });
 
-  Command exported = study.command("export", "Print the figures of a store");
-  exported.footer("Example:\n  nines study export mine.db --csv > mine.csv\n");
-  exported.option("store", options->store, "Store of a study").required();
-  exported.flag("--json", options->look.json, "Print JSON (the default)");
-  exported.flag("--csv", options->look.csv, "Print CSV").excludes("--json");
-  add_table(exported, options->look);
-  exported.option("--design", options->design, "Print the topology of this design, as YAML")
-      .between(std::uint64_t{1}, std::uint64_t{kMostDesigns})
+  Command export_command = study.add_subcommand("export", "Print the figures of a store");
+  export_command.set_footer("Example:\n  nines study export mine.db --csv > mine.csv\n");
+  export_command.add_option("store", options->store_path, "Store of a study").required();
+  export_command.add_flag("--json", options->output.json, "Print JSON (the default)");
+  export_command.add_flag("--csv", options->output.csv, "Print CSV").excludes("--json");
+  add_table_flag(export_command, options->output);
+  export_command
+      .add_option("--design", options->design_number, "Print the topology of this design, as YAML")
+      .in_range(std::uint64_t{1}, std::uint64_t{kMaxDesigns})
       .excludes("--json")
       .excludes("--csv");
-  add_archive_option(exported, *options,
+  add_archive_option(export_command, *options,
                      "Print this archive of earlier results; `status` lists them");
-  exported.option("-o,--output", options->out, "Path of the output (standard output)");
-  exported.action([options] { return export_store(*options); });
+  export_command.add_option("-o,--output", options->output_path,
+                            "Path of the output (standard output)");
+  export_command.set_action([options] { return execute_export(*options); });
 
-  Command reported = study.command("report", "Write a report as one HTML file");
-  reported.footer("Example:\n  nines study report mine.db -o mine.html\n");
-  reported.option("store", options->store, "Store of a study").required();
-  reported.option("-o,--output", options->out, "Path of the report (the store's name, with .html)");
-  reported.flag("--no-figures", options->no_figures, "Write tables only");
-  reported.flag("--quiet", options->look.quiet, "Print no messages");
-  reported.action([options] { return report(*options); });
+  Command report_command = study.add_subcommand("report", "Write a report as one HTML file");
+  report_command.set_footer("Example:\n  nines study report mine.db -o mine.html\n");
+  report_command.add_option("store", options->store_path, "Store of a study").required();
+  report_command.add_option("-o,--output", options->output_path,
+                            "Path of the report (the store's name, with .html)");
+  report_command.add_flag("--no-figures", options->omit_charts, "Write tables only");
+  report_command.add_flag("--quiet", options->output.quiet, "Print no messages");
+  report_command.set_action([options] { return execute_report(*options); });
 
-  Command merged = study.command("merge", "Join the parts of one study");
-  merged.footer("Example:\n  nines study merge all.db part-1.db part-2.db\n");
-  merged.option("store", options->store, "Path of the new store").required();
-  merged.option("parts", options->parts, "Stores of the parts").required();
-  merged.flag("--quiet", options->look.quiet, "Print no messages");
-  merged.action([options] { return merge(*options); });
+  Command merge_command = study.add_subcommand("merge", "Join the parts of one study");
+  merge_command.set_footer("Example:\n  nines study merge all.db part-1.db part-2.db\n");
+  merge_command.add_option("store", options->store_path, "Path of the new store").required();
+  merge_command.add_option("parts", options->shard_paths, "Stores of the parts").required();
+  merge_command.add_flag("--quiet", options->output.quiet, "Print no messages");
+  merge_command.set_action([options] { return execute_merge(*options); });
 
-  Command pruned = study.command("prune", "Delete archived results from a store");
-  pruned.footer(
+  Command prune_command = study.add_subcommand("prune", "Delete archived results from a store");
+  prune_command.set_footer(
       "Results are archived when the study no longer names their design, or when this release "
       "does\n"
       "not reproduce them. `nines study status` lists the archives.\n"
       "Example:\n  nines study prune mine.db --archive 1\n");
-  pruned.option("store", options->store, "Store of a study or a plan").required();
-  add_archive_option(pruned, *options, "Delete only this archive (all)");
-  pruned.action([options] { return prune(*options); });
+  prune_command.add_option("store", options->store_path, "Store of a study or a plan").required();
+  add_archive_option(prune_command, *options, "Delete only this archive (all)");
+  prune_command.set_action([options] { return execute_prune(*options); });
 }
 
 }  // namespace nines::cli

@@ -1,10 +1,10 @@
-// nines trace: one run as a readable timeline, or as JSON Lines.
+// `nines trace`: prints one run as a readable timeline, or as JSON Lines.
 #include <cmath>
 #include <cstdio>
 
 #include <fmt/format.h>
 #include "engine/base/json.hpp"
-#include "engine/run/simulate.hpp"
+#include "engine/run/simulator.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/playback/playback.hpp"
@@ -17,118 +17,123 @@ namespace {
 struct TraceOptions {
   std::string file;
   WhatIf what_if;
-  std::uint32_t run = 0;
+  std::uint32_t run_index = 0;
   std::string seed = "1";
   std::string horizon = "1y";
   bool memoryless = false;
-  bool with_outage = false;
-  Look look;
+  bool find_outage = false;
+  report::OutputOptions output;
 };
 
-/// Day and time of day since the start, which is a Monday, 00:00.
-std::string clock_text(double t_s) {
+/// Formats simulated time as a day number and time of day. A run starts on day 1, Monday, 00:00.
+std::string format_clock(double t_s) {
   const double day = std::floor(t_s / 86400.0);
-  const double rest = t_s - day * 86400.0;
-  const int hours = static_cast<int>(rest / 3600.0);
-  const int minutes = static_cast<int>((rest - hours * 3600.0) / 60.0);
-  const double seconds = rest - hours * 3600.0 - minutes * 60.0;
+  const double time_of_day_s = t_s - day * 86400.0;
+  const int hours = static_cast<int>(time_of_day_s / 3600.0);
+  const int minutes = static_cast<int>((time_of_day_s - hours * 3600.0) / 60.0);
+  const double seconds = time_of_day_s - hours * 3600.0 - minutes * 60.0;
   return fmt::format("day {:>4}  {:02}:{:02}:{:06.3f}", static_cast<long>(day) + 1, hours, minutes,
                      std::floor(seconds * 1000.0) / 1000.0);
 }
 
-/// A sentence in English, painted.
-std::string sentence(const StoryLine& line, const Paint& paint) {
-  std::string text = line.follows ? "  " : "";
-  std::size_t next = 0;
-  for (std::size_t i = 0; i < line.pattern.size(); ++i) {
-    if (line.pattern.compare(i, 2, "{}") != 0) {
-      text += line.pattern[i];
+/// Fills in the English format string of `line`, and colours the text according to its tone.
+std::string format_sentence(const TraceLine& line, const report::AnsiStyle& style) {
+  std::string text = line.is_consequence ? "  " : "";
+  std::size_t next_argument = 0;
+  for (std::size_t i = 0; i < line.format_string.size(); ++i) {
+    if (line.format_string.compare(i, 2, "{}") != 0) {
+      text += line.format_string[i];
       continue;
     }
-    const StoryLine::Argument& argument = line.arguments[next++];
-    text += argument.span_s  ? duration(*argument.span_s)
-            : argument.count ? number(*argument.count)
-                             : argument.text;
+    const TraceLine::Argument& argument = line.arguments[next_argument++];
+    text += argument.duration_s ? report::format_duration(*argument.duration_s)
+            : argument.count    ? report::format_number(*argument.count)
+                                : argument.text;
     ++i;
   }
-  text = without_domain(text);
+  text = report::without_domain_prefix(text);
   switch (line.tone) {
-    case StoryLine::Tone::good:
-      return paint.good(text);
-    case StoryLine::Tone::warm:
-      return paint.warm(text);
-    case StoryLine::Tone::bad:
-      return paint.bad(text);
-    case StoryLine::Tone::plain:
+    case TraceLine::Tone::good:
+      return style.good(text);
+    case TraceLine::Tone::warning:
+      return style.warning(text);
+    case TraceLine::Tone::bad:
+      return style.bad(text);
+    case TraceLine::Tone::plain:
       break;
   }
   return text;
 }
 
-void print(const StoryLine& line, bool json, const Paint& paint) {
-  if (json) {
-    Json out{{"t_s", line.t_s}, {"event", line.event}, {"name", line.name}};
+void print_trace_line(const TraceLine& line, bool as_json, const report::AnsiStyle& style) {
+  if (as_json) {
+    Json out{{"t_s", line.t_s}, {"event", line.event}, {"name", line.subject}};
     if (!line.detail.empty()) out["detail"] = line.detail;
     fmt::print("{}\n", out.dump());
-  } else if (!line.pattern.empty()) {
-    fmt::print("{}  {}\n", paint.faint(clock_text(line.t_s)), sentence(line, paint));
+  } else if (!line.format_string.empty()) {
+    fmt::print("{}  {}\n", style.faint(format_clock(line.t_s)), format_sentence(line, style));
   }
 }
 
-/// The first run from `first` on in which a service goes down.
-std::uint32_t outage_from(const System& system, std::uint64_t seed, std::uint32_t first,
-                          double horizon_s) {
-  const auto run = run_with_outage(system, seed, first, horizon_s, 1'000'000, interrupted());
-  if (interrupted().load()) return first;  // the caller ends as interrupted
+/// Returns the first run from `first_run` on in which a service goes down. Tries a million runs.
+std::uint32_t first_run_with_outage(const System& system, std::uint64_t seed,
+                                    std::uint32_t first_run, double horizon_s) {
+  const auto run =
+      find_run_with_outage(system, seed, first_run, horizon_s, 1'000'000, interrupt_flag());
+  if (interrupt_flag().load()) return first_run;  // the caller checks the flag and exits
   if (!run) throw std::runtime_error("--with-outage: a million runs have no outage");
   return *run;
 }
 
-int trace(const TraceOptions& options) {
-  const PreparedPtr topology = load_and_say(options.file, options.what_if).topology;
+int execute_trace(const TraceOptions& options) {
+  const PreparedTopologyPtr topology = load_and_report(options.file, options.what_if).topology;
   if (!topology) return kBadInput;
-  const double horizon_s = duration_option("--horizon", options.horizon);
-  const System& system = topology->system(laws_of(options.memoryless));
-  const Paint paint(options.look);
-  StoryTeller teller(system, [&](const StoryLine& line) { print(line, options.look.json, paint); });
-  const SimulatorOptions how{seed_option(options.seed), Start::all_new, Width::automatic,
-                             horizon_s};
+  const double horizon_s = parse_duration_option("--horizon", options.horizon);
+  const System& system = topology->system(distribution_form_for(options.memoryless));
+  const report::AnsiStyle style(options.output);
+  Tracer tracer(system,
+                [&](const TraceLine& line) { print_trace_line(line, options.output.json, style); });
+  const SimulatorOptions simulator_options{parse_seed_option(options.seed), StartCondition::all_new,
+                                           SimdWidth::automatic, horizon_s};
   const std::uint32_t run =
-      options.with_outage ? outage_from(system, how.seed, options.run, horizon_s) : options.run;
-  if (interrupted().load()) return interrupted_exit_code();
-  Simulator simulator(*system.model, how, {&teller}, &teller);
-  if (!options.look.json) {
-    fmt::print("{}   run {} of seed {}, {}\n", paint.bold(topology->name), run, options.seed,
-               span(horizon_s));
+      options.find_outage
+          ? first_run_with_outage(system, simulator_options.seed, options.run_index, horizon_s)
+          : options.run_index;
+  if (interrupt_flag().load()) return interrupted_exit_code();
+  Simulator simulator(*system.model, simulator_options, {&tracer}, &tracer);
+  if (!options.output.json) {
+    fmt::print("{}   run {} of seed {}, {}\n", style.bold(topology->name), run, options.seed,
+               report::format_period(horizon_s));
   }
-  simulator.begin(run);
+  simulator.begin_run(run);
   while (simulator.step(horizon_s)) {
-    if (interrupted().load()) return interrupted_exit_code();
+    if (interrupt_flag().load()) return interrupted_exit_code();
   }
-  if (!options.look.json) {
-    fmt::print("{}  end; {} event{}\n", paint.faint(clock_text(horizon_s)), simulator.events(),
-               simulator.events() == 1 ? "" : "s");
+  if (!options.output.json) {
+    fmt::print("{}  end; {} event{}\n", style.faint(format_clock(horizon_s)),
+               simulator.event_count(), simulator.event_count() == 1 ? "" : "s");
   }
-  return kDone;
+  return kSuccess;
 }
 
 }  // namespace
 
-void add_trace(Command& program) {
+void add_trace_command(Command& program) {
   auto options = std::make_shared<TraceOptions>();
-  Command command = program.command("trace", "Print one run, event by event");
-  command.footer("Example:\n  nines trace web-shop --run 7 --horizon 1y\n");
-  add_topology(command, options->file, options->what_if);
-  command.option("--run", options->run, "Number of the run, as `nines run` counts them (0)");
-  command.option("--seed", options->seed, "Seed of that `nines run` (1)");
-  command.option("--horizon", options->horizon, "Length of the run (1y)");
-  add_memoryless(command, options->memoryless);
-  command.flag("--with-outage", options->with_outage,
-               "Take the first run, from --run on, in which a service goes down");
-  command.flag("--json", options->look.json, "Print JSON Lines, one event per line");
-  add_time_limit(command);
-  add_color(command, options->look);
-  command.action([options] { return trace(*options); });
+  Command command = program.add_subcommand("trace", "Print one run, event by event");
+  command.set_footer("Example:\n  nines trace web-shop --run 7 --horizon 1y\n");
+  add_topology_options(command, options->file, options->what_if);
+  command.add_option("--run", options->run_index,
+                     "Number of the run, as `nines run` counts them (0)");
+  command.add_option("--seed", options->seed, "Seed of that `nines run` (1)");
+  command.add_option("--horizon", options->horizon, "Length of the run (1y)");
+  add_memoryless_flag(command, options->memoryless);
+  command.add_flag("--with-outage", options->find_outage,
+                   "Take the first run, from --run on, in which a service goes down");
+  command.add_flag("--json", options->output.json, "Print JSON Lines, one event per line");
+  add_time_limit_option(command);
+  add_color_option(command, options->output);
+  command.set_action([options] { return execute_trace(*options); });
 }
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// nines validate: is this topology well-formed? And: nines schema, what may be written.
+// `nines validate` checks topologies and lessons; `nines schema` prints schemas and references.
 #include <algorithm>
 #include <cstdio>
 #include <iterator>
@@ -20,25 +20,25 @@ namespace {
 struct ValidateOptions {
   std::vector<std::string> files;
   WhatIf what_if;
-  bool write = false;
+  bool print_resolved = false;
   bool quiet = false;
 };
 
-int validate_files(const ValidateOptions& options) {
-  int code = kDone;
+int execute_validate(const ValidateOptions& options) {
+  int exit_code = kSuccess;
   for (const std::string& file : options.files) {
-    if (is_lesson(file) && !options.write && options.what_if.empty()) {
-      code = std::max(code, validate_lesson(file, options.quiet));
+    if (is_lesson_file(file) && !options.print_resolved && options.what_if.empty()) {
+      exit_code = std::max(exit_code, validate_lesson(file, options.quiet));
       continue;
     }
-    const Loaded loaded =
-        load_and_say(file, options.what_if, options.write ? Hashed::yes : Hashed::no);
+    const LoadResult loaded = load_and_report(
+        file, options.what_if, options.print_resolved ? ComputeHash::yes : ComputeHash::no);
     if (!loaded.topology) {
-      code = kBadInput;
+      exit_code = kBadInput;
       continue;
     }
     const Topology* const topology = loaded.topology.get();
-    if (options.write) {
+    if (options.print_resolved) {
       fmt::print("{}", write_yaml(*topology, loaded.files));
     } else if (!options.quiet) {
       const auto counted = [](std::size_t n, const char* noun) {
@@ -47,83 +47,86 @@ int validate_files(const ValidateOptions& options) {
       std::size_t links = 0;
       std::size_t domains = 0;
       for (const TopologyComponent& component : topology->components) {
-        links += component.is(Part::link) ? 1 : 0;
-        domains += component.is(Part::domain) ? 1 : 0;
+        links += component.has_network_role(NetworkRole::link) ? 1 : 0;
+        domains += component.has_network_role(NetworkRole::domain) ? 1 : 0;
       }
-      std::string more;
-      if (links > 0) more += ", " + counted(links, "link");
-      if (domains > 0) more += ", " + counted(domains, "domain");
+      std::string network_counts;
+      if (links > 0) network_counts += ", " + counted(links, "link");
+      if (domains > 0) network_counts += ", " + counted(domains, "domain");
       fmt::print("{}: good: {}{}, {}, {}\n", file,
-                 counted(topology->components.size() - links - domains, "component"), more,
-                 counted(topology->groups.size(), "group"),
+                 counted(topology->components.size() - links - domains, "component"),
+                 network_counts, counted(topology->groups.size(), "group"),
                  counted(topology->services.size(), "service"));
     }
   }
-  return code;
+  return exit_code;
 }
 
 }  // namespace
 
-void add_validate(Command& program) {
+void add_validate_command(Command& program) {
   auto options = std::make_shared<ValidateOptions>();
   Command command =
-      program.command("validate", "Check topologies and lessons without running them");
-  command.footer("Example:\n  nines validate shop.yaml\n");
-  command.option("files", options->files, "Topologies: files, or names of the library").required();
-  add_what_if(command, options->what_if);
-  command.flag("--write", options->write,
-               "Print the topology with types merged and ranges resolved");
-  command.flag("--quiet", options->quiet, "Print nothing about valid files");
-  command.action([options] { return validate_files(*options); });
+      program.add_subcommand("validate", "Check topologies and lessons without running them");
+  command.set_footer("Example:\n  nines validate shop.yaml\n");
+  command.add_option("files", options->files, "Topologies: files, or names of the library")
+      .required();
+  add_what_if_options(command, options->what_if);
+  command.add_flag("--write", options->print_resolved,
+                   "Print the topology with types merged and ranges resolved");
+  command.add_flag("--quiet", options->quiet, "Print nothing about valid files");
+  command.set_action([options] { return execute_validate(*options); });
 }
 
 namespace {
 
 struct ResultSchema {
   const char* command;
-  std::string (*schema)();
+  std::string (*generate)();
 };
-constexpr ResultSchema kResults[] = {{"run", result_schema},  {"solve", solve_schema},
-                                     {"spof", spof_schema},   {"compare", compare_schema},
-                                     {"plan", plan_schema},   {"study", export_schema},
-                                     {"trace", trace_schema}, {"sources", sources_schema}};
+constexpr ResultSchema kResultSchemas[] = {
+    {"run", report::result_schema},  {"solve", report::solve_schema},
+    {"spof", report::spof_schema},   {"compare", report::compare_schema},
+    {"plan", report::plan_schema},   {"study", report::export_schema},
+    {"trace", report::trace_schema}, {"sources", report::sources_schema}};
 
-/// Without a word: that of `nines run`.
-std::string schema_of(const std::string& command) {
-  const auto* const at = std::find_if(std::begin(kResults), std::end(kResults),
+/// Returns the JSON Schema of the output of `command`. An empty `command` means `nines run`.
+std::string result_schema_for(const std::string& command) {
+  const auto* const it = std::find_if(std::begin(kResultSchemas), std::end(kResultSchemas),
                                       [&](const ResultSchema& r) { return r.command == command; });
-  return at == std::end(kResults) ? result_schema() : at->schema();
+  return it == std::end(kResultSchemas) ? report::result_schema() : it->generate();
 }
 
 }  // namespace
 
-void add_schema(Command& program) {
-  std::vector<std::string> words;
-  for (const ResultSchema& result : kResults) words.emplace_back(result.command);
-  auto reference = std::make_shared<bool>(false);
-  auto result = std::make_shared<std::string>();
-  Command command = program.command("schema", "Print the JSON Schema of a topology");
-  command.footer("Example:\n  nines schema > topology.schema.json\n");
-  auto study = std::make_shared<bool>(false);
-  command.flag("--study", *study, "Print the JSON Schema of a study");
-  command.flag("--reference", *reference, "Print the reference of all keys, as Markdown");
-  auto manual = std::make_shared<bool>(false);
-  command.flag("--manual", *manual, "Print the manual page, for man");
-  const Option of =
+void add_schema_command(Command& program) {
+  std::vector<std::string> command_names;
+  for (const ResultSchema& entry : kResultSchemas) command_names.emplace_back(entry.command);
+  auto wants_reference = std::make_shared<bool>(false);
+  auto result_command = std::make_shared<std::string>();
+  Command command = program.add_subcommand("schema", "Print the JSON Schema of a topology");
+  command.set_footer("Example:\n  nines schema > topology.schema.json\n");
+  auto wants_study = std::make_shared<bool>(false);
+  command.add_flag("--study", *wants_study, "Print the JSON Schema of a study");
+  command.add_flag("--reference", *wants_reference, "Print the reference of all keys, as Markdown");
+  auto wants_manual = std::make_shared<bool>(false);
+  command.add_flag("--manual", *wants_manual, "Print the manual page, for man");
+  const Option result_option =
       command
-          .option("--result", *result,
-                  "Print the JSON Schema of what this command prints with --json (run)")
-          .value_optional()
-          .one_of(words)
+          .add_option("--result", *result_command,
+                      "Print the JSON Schema of what this command prints with --json (run)")
+          .allow_missing_value()
+          .one_of(command_names)
           .excludes("--reference");
-  command.action([program, reference, study, manual, result, of] {
-    fmt::print("{}", *manual      ? manual_page(program.text(), "nines " + version())
-                     : *study     ? study_schema()
-                     : *reference ? language_reference()
-                     : of.given() ? schema_of(*result)
-                                  : json_schema());
-    return int{kDone};
-  });
+  command.set_action(
+      [program, wants_reference, wants_study, wants_manual, result_command, result_option] {
+        fmt::print("{}", *wants_manual  ? format_manual_page(program.info(), "nines " + version())
+                         : *wants_study ? study_json_schema()
+                         : *wants_reference          ? make_language_reference()
+                         : result_option.was_given() ? result_schema_for(*result_command)
+                                                     : topology_json_schema());
+        return int{kSuccess};
+      });
 }
 
 }  // namespace nines::cli

@@ -5,13 +5,12 @@
 
 namespace nines {
 
-/// Estimates the costs from plain runs. A cost that no run has had gets an upper limit: the highest
-/// rate at which all runs could miss it, times its highest price. An outage that was never seen is
-/// assumed to last `assumed_s`.
+/// Estimates the costs from plain runs. A cost that no run incurred gets an upper limit: the
+/// highest rate at which all runs could have missed it, times its highest price.
 CostEstimates estimate_costs(const System& system, const RunsSummary& summary, double confidence,
-                             double assumed_s);
+                             double assumed_outage_s);
 
-/// Prices the downtime, the failed requests and the lost writes as they are now estimated.
-void update_costs(const System& system, const Estimates& estimates, CostEstimates& costs);
+/// Recomputes the costs of downtime, failed requests and lost writes from `estimates`.
+void update_harm_costs(const System& system, const Estimates& estimates, CostEstimates& costs);
 
 }  // namespace nines

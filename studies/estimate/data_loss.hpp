@@ -5,24 +5,23 @@
 
 namespace nines {
 
-/// Adds up a measure of groups over those of a service. The limits are the sums of the limits, so
-/// the interval also holds for groups that fail together. None: no group has the measure, or it
-/// does not add up, as the length of a failover does not.
+/// Sums a group measure over the groups of `service`. Confidence limits are summed too, so they
+/// hold for correlated groups. Returns nullopt if no group has the measure or it is not additive.
 std::optional<Estimate> sum_over_groups(const Estimates& estimates, const ServiceEstimates& service,
                                         std::string_view measure);
-/// Whether a measure is one of groups that adds up: a count or a time a year.
-bool adds_up_over_groups(std::string_view measure);
+/// True for a group measure that is a count or a time per year, and so can be summed over groups.
+bool is_additive_group_measure(std::string_view measure);
 
 struct ServiceDataLoss {
-  std::vector<std::string> groups;               ///< that store its data
-  std::vector<std::string> losing;               ///< those of them that were seen to lose any
-  std::optional<Estimate> lost_writes_per_year;  ///< none: no writes are given
-  std::optional<Estimate> losses_per_year;       ///< none: no group follows single writes
-  std::optional<Estimate> data_losses_per_year;  ///< of all replicas; none: nothing destroys data
+  std::vector<std::string> data_groups;           ///< groups that store the service's data
+  std::vector<std::string> groups_with_losses;    ///< the `data_groups` that lost data in some run
+  std::optional<Estimate> lost_writes_per_year;   ///< nullopt: no write rate is given
+  std::optional<Estimate> write_losses_per_year;  ///< nullopt: no group tracks write losses
+  std::optional<Estimate> data_losses_per_year;   ///< all replicas lost; nullopt: impossible
 
-  /// The service has replication, but no rate of writes with which to count what is lost.
-  bool lacks_write_rate() const { return losses_per_year && !lost_writes_per_year; }
+  /// True if the service has replication but no write rate, so lost writes cannot be counted.
+  bool lacks_write_rate() const { return write_losses_per_year && !lost_writes_per_year; }
 };
-ServiceDataLoss data_loss_of(const Estimates& estimates, const ServiceEstimates& service);
+ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service);
 
 }  // namespace nines

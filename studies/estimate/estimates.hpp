@@ -1,4 +1,4 @@
-// Estimates: what the runs say, each figure with its interval.
+// The results of a campaign: estimates, with confidence intervals, for services, groups and costs.
 #pragma once
 
 #include <algorithm>
@@ -6,310 +6,314 @@
 #include <string>
 #include <vector>
 
-#include "studies/estimate/by_run.hpp"
 #include "studies/estimate/campaign.hpp"
+#include "studies/estimate/rate_basis.hpp"
 #include "studies/estimate/single_failures.hpp"
 
 namespace nines {
 
-/// Quantiles of a law, each with its interval. Bounds that the data do not reach are infinite.
+/// Quantiles with their confidence intervals. A limit that too few samples support is infinite.
 struct Quantiles {
   Estimate p50, p95, p99;
 };
 
-/// A time that was taken again and again.
-struct DelayEstimate {
+/// The mean and quantiles of a duration that was observed many times, such as a failover time.
+struct DurationEstimate {
   Estimate mean_s;
   Quantiles quantiles_s;
-  /// Where a few long ones make the mean: the share that is longer than the mean, and their own
-  /// mean.
-  double share_of_long = 0.0;
-  double mean_of_long_s = 0.0;
+  /// Set if `has_long_tail`: the share of durations above the mean, and the mean of those.
+  double tail_share = 0.0;
+  double tail_mean_s = 0.0;
 };
 
-/// Whether a few long times make the mean.
-inline bool is_made_by_long_ones(const DelayEstimate& delay) {
-  const Quantiles& q = delay.quantiles_s;
-  return delay.mean_s.value > std::min(1.01 * q.p95.value, 3.0 * q.p50.value);
+/// True if a few long durations dominate the mean.
+inline bool has_long_tail(const DurationEstimate& duration) {
+  const Quantiles& q = duration.quantiles_s;
+  return duration.mean_s.value > std::min(1.01 * q.p95.value, 3.0 * q.p50.value);
 }
 
-/// A warning: a cause that matters to a figure, and that the figure does not account for.
-struct SeldomSeen {
+/// Warns that a cause contributes much to an estimate but has not been sampled well enough.
+struct SamplingWarning {
   enum class Reason : unsigned char {
-    undersampled,  ///< the plain runs have seen too few such events; the interval is too narrow
-    not_sampled,   ///< neither estimator has sampled it enough; the upper limit includes its harm
-    disagreement,  ///< plain runs and rare-event sampling disagree on it; the interval spans both
+    undersampled,  ///< plain runs saw too few such events; the confidence interval is too narrow
+    not_sampled,   ///< neither estimator sampled the cause well; the upper limit includes its harm
+    disagreement,  ///< plain runs and rare-event sampling disagree; the interval spans both
   };
-  std::vector<std::string> names;  ///< failures that last together, or one cause: "web-1/hardware"
-  double every_s = 0.0;            ///< mean time between such events
-  double share = 0.0;              ///< of the figure, roughly
+  std::vector<std::string> cause_names;  ///< one cause ("web-1/hardware") or overlapping failures
+  double mean_interval_s = 0.0;          ///< mean time between occurrences of the cause
+  double share = 0.0;                    ///< the cause's approximate share of the estimate
   Reason reason = Reason::undersampled;
-  std::string measure = "unavailability";  ///< the key of the figure
+  std::string measure_key = "unavailability";  ///< the measure that is affected
 };
 
 /// Returns "undersampled", "not_sampled" or "disagreement".
-const char* name_of(SeldomSeen::Reason reason);
+const char* name_of(SamplingWarning::Reason reason);
 
-/// What was lost of acknowledged writes. Of a group without a workload only how often and how far
-/// back.
+/// Losses of acknowledged writes in a group. Without a write rate, only their frequency and their
+/// recovery point are known.
 struct LossEstimates {
-  bool followed = true;  ///< which writes are lost; else only losses of all data
-  bool counted = false;  ///< the writes are: they have a workload
+  bool tracks_write_losses = true;  ///< false: only losses of all data are tracked
+  bool has_write_rate = false;      ///< if false, lost writes cannot be counted
   Estimate lost_writes_per_year;
-  Quantiles lost_writes_quantiles;  ///< of one run, scaled to a year
-  double largest_loss = 0.0;
-  double furthest_s = 0.0;
-  Estimate losses_per_year;
-  std::optional<DelayEstimate> writes;   ///< of a single loss, not a time
-  std::optional<DelayEstimate> reach_s;  ///< how far back it reached: the recovery point
-  bool may_lose_data = false;            ///< all of it
-  Estimate data_losses_per_year;         ///< of all copies
-  bool from_branches = false;            ///< rare-event sampling gave these figures
-  double unseen_writes_per_year = 0.0;   ///< see `ServiceEstimates::unseen_unavailability`
-  std::vector<SeldomSeen> seldom;
+  Quantiles lost_writes_quantiles;  ///< over runs, scaled to a year
+  double max_writes_per_loss = 0.0;
+  double max_recovery_point_s = 0.0;
+  Estimate write_losses_per_year;
+  /// Counts writes, although its fields end in `_s`.
+  std::optional<DurationEstimate> writes_per_loss;
+  std::optional<DurationEstimate> recovery_point_s;  ///< age of the oldest write in a loss
+  bool can_lose_all_data = false;
+  Estimate data_losses_per_year;           ///< events that destroy all replicas
+  bool from_branches = false;              ///< the estimates come from rare-event sampling
+  double unsampled_writes_per_year = 0.0;  ///< lost writes that the plain runs probably missed
+  std::vector<SamplingWarning> warnings;
 };
 
-/// What waits in a queue.
-struct BufferEstimates {
-  Estimate waiting;   ///< writes, on average over time
-  Estimate wait_s;    ///< of a write, on average
-  double most = 0.0;  ///< that ever waited
+struct QueueEstimates {
+  Estimate mean_backlog;  ///< queued writes, averaged over time
+  Estimate mean_wait_s;   ///< time that a write spends in the queue
+  double max_backlog = 0.0;
 };
 
-/// What is told of a group: its failovers, its data, its queue.
 struct GroupEstimates {
   std::string name;
-  bool takes_over = false;  ///< roles go from one member to another; else members are only noticed
+  bool has_failover = false;  ///< false: failures are detected, but no role moves to another member
   Estimate failovers_per_year;
-  Estimate failed_per_year;     ///< of those, that did not come to their end
-  Estimate unfounded_per_year;  ///< nothing had failed
+  Estimate failed_failovers_per_year;
+  Estimate false_alarms_per_year;  ///< a healthy member was declared failed
   Estimate failbacks_per_year;
   Estimate split_brain_per_year_s;
-  std::optional<DelayEstimate> detection;
-  std::optional<DelayEstimate> takeover;  ///< from the notice
-  std::optional<DelayEstimate> recovery;  ///< from the failure
+  std::optional<DurationEstimate> detection_time;
+  std::optional<DurationEstimate> failover_time;  ///< from detection until another member serves
+  std::optional<DurationEstimate> recovery_time;  ///< from failure until another member serves
 
-  std::optional<LossEstimates> losses;  ///< of a group with copies
-  std::optional<BufferEstimates> buffer;
-  /// Commits that were under way when a primary or leader failed: nobody knows whether they are
-  /// done. Of groups whose writes have a workload.
+  std::optional<LossEstimates> losses;  ///< nullopt: the group has no replication
+  std::optional<QueueEstimates> queue;
+  /// Commits with an unknown result: in flight when a primary or leader failed. Needs a write rate.
   std::optional<Estimate> unknown_commits_per_year;
-  std::vector<FigureEstimate> figures;
+  std::vector<MeasureEstimate> extra_measures;
 };
 
-struct BlameShare {
-  std::vector<std::string> names;  ///< of a cause: one, "web-1/software"; of a set: its components
-  Estimate share;                  ///< of the downtime
-  std::string origin = {};         ///< of a cause: "hardware", "releases"
+struct CauseShare {
+  std::vector<std::string> names;  ///< one cause ("web-1/software"), or the components of a cut set
+  Estimate share;                  ///< fraction of the downtime, or of the failed requests
+  std::string category = {};       ///< cause category, such as "hardware" or "releases"
 };
 
 struct ServiceEstimates {
   std::string name;
-  std::optional<std::size_t> part_of;  ///< of a class with a path of its own: its service
-  bool until_first_outage = false;     ///< runs end with it: most figures make no sense
-  bool none_seen = false;              ///< no downtime in any run: bounds only
-  /// How many runs carry the downtime: (sum)² / sum of squares (Kish, "Survey Sampling", 1965).
-  /// Where it is small, a few long outages make the figure, and longer ones may be unseen.
-  double carried_by_runs = 0.0;
-  double runs = 0.0;  ///< all of them
-  /// Runs of rare-event sampling, if downtime, outages and causes come from it; else 0.
-  std::uint64_t runs_with_copies = 0;
-  /// Of rare-event sampling: share of the downtime by failure sets that were not forced.
-  Estimate unlisted_share{0.0, 0.0, 0.0};
+  std::optional<std::size_t> parent;  ///< set for a request class with its own path: its service
+  bool until_first_outage = false;    ///< runs end at the first outage, so most fields are unset
+  bool no_downtime_seen = false;      ///< if true, the downtime has only an upper limit
+  /// The `effective_sample_size` of the downtime. If it is small, a few long outages dominate the
+  /// estimate, and longer ones may have been missed.
+  double effective_runs = 0.0;
+  double runs = 0.0;  ///< number of plain runs
+  /// Runs of rare-event sampling if the downtime, outages and causes come from them; otherwise 0.
+  std::uint64_t runs_with_branches = 0;
+  /// Share of the downtime from cut sets that rare-event sampling did not plan to force.
+  Estimate unlisted_downtime_share{0.0, 0.0, 0.0};
   Estimate unavailability;
   Estimate availability;
-  Estimate nines;  ///< infinite where no downtime was seen
+  Estimate nines;  ///< infinite if no downtime was observed
   Estimate downtime_per_year_s;
-  /// The part of the downtime that has a price. None: all hours have the same price.
+  /// Downtime in the hours that have a price; nullopt if all hours cost the same.
   std::optional<Estimate> priced_downtime_per_year_s = {};
-  Quantiles downtime_quantiles_s;  ///< of one run, scaled to a year
-  double largest_downtime_s = 0.0;
+  Quantiles downtime_quantiles_s;  ///< over runs, scaled to a year
+  double max_downtime_per_year_s = 0.0;
   Estimate outages_per_year;
-  std::optional<Estimate> outage_length_s;
-  std::optional<Quantiles> outage_length_quantiles_s;
+  std::optional<Estimate> outage_duration_s;
+  std::optional<Quantiles> outage_duration_quantiles_s;
   double longest_outage_s = 0.0;
-  std::optional<Estimate> time_between_s;  ///< mean up time between outages
-  std::optional<Quantiles> time_between_quantiles_s;
-  Estimate no_outage;       ///< probability of a run without an outage
-  double any_outage = 0.0;  ///< of rare-event sampling: 1 less that, with all its digits
-  std::vector<std::pair<std::uint64_t, Estimate>> outages_law;  ///< P(N = n), n from 0
-  std::optional<Estimate> first_outage_s;  ///< mean time, where every run has had one
+  std::optional<Estimate> time_between_outages_s;  ///< mean uptime between two outages
+  std::optional<Quantiles> between_outages_quantiles_s;
+  Estimate no_outage_probability;  ///< probability that a run has no outage
+  /// 1 - `no_outage_probability`, accurate even if tiny. Set only by rare-event sampling.
+  double outage_probability = 0.0;
+  std::vector<std::pair<std::uint64_t, Estimate>> outage_count_distribution;  ///< n, P(n outages)
+  std::optional<Estimate> first_outage_s;  ///< mean; nullopt unless every run had an outage
   std::optional<Quantiles> first_outage_quantiles_s;
-  std::vector<std::pair<double, Estimate>> available_at;  ///< time, probability
-  std::optional<Estimate> degraded_per_year_s;            ///< with a workload
+  std::vector<std::pair<double, Estimate>> point_availability;  ///< time, probability of being up
+  std::optional<Estimate> degraded_per_year_s;  ///< time up but failing some requests
   std::optional<Estimate> request_availability;
-  std::optional<Estimate> response_s;  ///< mean; of requests while no queue was saturated
+  std::optional<Estimate> response_time_s;  ///< mean, excluding times with a saturated queue
   std::optional<Quantiles> response_quantiles_s;
   std::optional<Estimate> saturated_per_year_s;
   std::optional<Estimate> failed_requests_per_year;
-  std::optional<Estimate> stale_per_year;  ///< answers of copies that lack writes, where any may
+  std::optional<Estimate> stale_reads_per_year;  ///< reads from replicas with missing writes
   std::optional<Estimate> lost_sessions_per_year;
-  std::optional<Estimate> session_lost;  ///< probability, where sessions have a length
-  double largest_loss_of_sessions = 0.0;
-  std::vector<FigureEstimate> figures;
-  std::vector<BlameShare> by_cause;         ///< largest first
-  std::vector<BlameShare> by_origin;        ///< "hardware", "releases"
-  std::vector<BlameShare> by_work;          ///< of a crew that is waited for: "unnoticed"
-  std::vector<BlameShare> failed_by_cause;  ///< the same of failed requests
-  std::vector<BlameShare> by_set;
-  /// What is too small for these lists, without confidence intervals. Equal parts may add up.
-  struct Minor {
-    std::vector<BlameShare> by_cause, failed_by_cause, by_set;
-  } minor;
-  /// Of a whole service, once `add_single_failures` has been called.
+  std::optional<Estimate> session_loss_probability;  ///< nullopt without a session length
+  double max_session_loss = 0.0;
+  std::vector<MeasureEstimate> extra_measures;
+  std::vector<CauseShare> downtime_by_cause;       ///< largest share first
+  std::vector<CauseShare> downtime_by_category;    ///< such as "hardware" or "releases"
+  std::vector<CauseShare> downtime_by_crew_phase;  ///< in the order of an incident
+  std::vector<CauseShare> failed_requests_by_cause;
+  std::vector<CauseShare> downtime_by_cut_set;
+  /// Shares too small for the lists above, without confidence intervals. Reports may add them up.
+  struct MinorShares {
+    std::vector<CauseShare> downtime_by_cause, failed_requests_by_cause, downtime_by_cut_set;
+  } minor_shares;
+  /// Set by `add_single_failures`, for top-level services only.
   std::optional<SingleFailures> single_failures;
-  std::vector<std::size_t> groups;      ///< that it uses; indices into `Estimates::groups`
-  bool counts_failed_requests = false;  ///< against its availability objective
-  std::vector<SeldomSeen> seldom;
-  bool explained = false;  ///< its cut sets or rare-event sampling show that nothing is unseen
-  /// What events add that the plain runs have probably missed, as rare-event sampling measured it.
-  /// Zero unless the figure is that of the plain runs.
-  double unseen_unavailability = 0.0;
-  double unseen_requests_per_year = 0.0;
+  /// Groups that the service uses, as indices in `Estimates::groups`.
+  std::vector<std::size_t> groups;
+  /// True if failed requests count against the availability objective.
+  bool counts_failed_requests = false;
+  std::vector<SamplingWarning> warnings;
+  /// True if cut sets or rare-event sampling show that the runs missed no cause.
+  bool all_causes_checked = false;
+  /// Harm from events that the plain runs probably missed, as measured by rare-event sampling. Zero
+  /// unless the estimate comes from the plain runs.
+  double unsampled_unavailability = 0.0;
+  double unsampled_requests_per_year = 0.0;
 };
 
-/// The downtime of a year that `downtime_cost` is paid for.
+/// Returns the yearly downtime to which `downtime_cost` applies.
 inline Estimate priced_downtime_s(const ServiceEstimates& service) {
   return service.priced_downtime_per_year_s.value_or(service.downtime_per_year_s);
 }
 
-/// Whether most runs have an outage, but a few make most of its downtime: less than half of the
-/// runs, and less than a hundred. Rarer, longer outages may be missing then, and the interval is
-/// too narrow. Where most runs have none, the interval allows for another long one.
-inline bool rests_on_few_runs(const ServiceEstimates& s) {
+/// True if the effective sample size of the downtime is below both 100 and half the runs, so that
+/// rarer, longer outages may be missing and the confidence interval too narrow. Plain runs count
+/// only if most have an outage; otherwise the interval already allows for another long one.
+inline bool is_dominated_by_few_runs(const ServiceEstimates& s) {
   constexpr double kFewRuns = 100.0;
-  if (s.runs_with_copies > 0) {
-    return s.carried_by_runs < std::min(kFewRuns, 0.5 * static_cast<double>(s.runs_with_copies));
+  if (s.runs_with_branches > 0) {
+    return s.effective_runs < std::min(kFewRuns, 0.5 * static_cast<double>(s.runs_with_branches));
   }
-  const double few = s.runs < 2.0 ? kFewRuns : std::min(kFewRuns, 0.5 * s.runs);
-  return !s.none_seen && !s.explained && s.seldom.empty() && s.no_outage.value < 0.5 &&
-         s.carried_by_runs < few;
+  const double threshold = s.runs < 2.0 ? kFewRuns : std::min(kFewRuns, 0.5 * s.runs);
+  return !s.no_downtime_seen && !s.all_causes_checked && s.warnings.empty() &&
+         s.no_outage_probability.value < 0.5 && s.effective_runs < threshold;
 }
 
-/// Whether branches have met failure sets by luck alone, so that other sets may be missing.
-inline bool has_unlisted_sets(const ServiceEstimates& s) { return s.unlisted_share.value > 0.01; }
-
-/// In how many runs one has an outage, to three digits; none: more than one run in 100 has, or too
-/// few runs tell.
-std::optional<double> runs_to_an_outage(const ServiceEstimates& s);
-
-/// Whether its downtime may lie beyond its interval more often than the confidence says.
-inline bool is_too_narrow(const ServiceEstimates& s) {
-  return !s.seldom.empty() || rests_on_few_runs(s) || has_unlisted_sets(s);
+/// True if over 1 % of the downtime came from cut sets that the search missed; more may exist.
+inline bool has_unlisted_sets(const ServiceEstimates& s) {
+  return s.unlisted_downtime_share.value > 0.01;
 }
-/// Returns by how much the true value of a figure may lie above its estimate, given the warnings of
-/// its service or group. Returns 0 without a warning. No verdict may rest on less than this margin.
-double doubt_of(const std::vector<SeldomSeen>& warnings, const Estimate& figure);
-double doubt_of(const ServiceEstimates& s, const Estimate& figure);
-/// Returns the names of its single points of failure: see single_failures.hpp.
-std::vector<std::string> single_points_of(const ServiceEstimates& s);
-/// Returns the share of its requests that fail. None: it has no workload.
-inline std::optional<Estimate> failed_share_of(const ServiceEstimates& s) {
+
+/// Returns N, to three digits, such that one run in N has an outage. Returns nullopt if N < 100, or
+/// if rare-event sampling has not estimated `outage_probability`.
+std::optional<double> runs_per_outage(const ServiceEstimates& s);
+
+/// True if the confidence interval of the downtime may be too narrow for its confidence level.
+inline bool may_underestimate_downtime(const ServiceEstimates& s) {
+  return !s.warnings.empty() || is_dominated_by_few_runs(s) || has_unlisted_sets(s);
+}
+/// Returns how far the true value may lie above an estimate, given the warnings of its service or
+/// group; 0 without warnings. A comparison or verdict must hold by more than this margin.
+double warning_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value);
+double warning_margin(const ServiceEstimates& s, const Estimate& value);
+/// Returns the names of the service's single points of failure.
+std::vector<std::string> spof_names(const ServiceEstimates& s);
+/// Returns the share of requests that fail, or nullopt if the service has no workload.
+inline std::optional<Estimate> failed_request_share(const ServiceEstimates& s) {
   if (!s.request_availability) return std::nullopt;
-  return map_falling(*s.request_availability, [](double served) { return 1.0 - served; });
+  return map_decreasing(*s.request_availability, [](double served) { return 1.0 - served; });
 }
-/// Whether requests were seen to fail while the service counted as up.
+/// True if some requests failed while the service counted as up.
 inline bool fails_requests_while_up(const ServiceEstimates& s) {
   return s.request_availability && s.degraded_per_year_s && s.degraded_per_year_s->value > 0;
 }
-/// Whether failed requests clearly exceed downtime, so that results lead with them.
-inline bool is_led_by_requests(const ServiceEstimates& s) {
+/// True if the share of failed requests is over twice the unavailability, so reports lead with it.
+inline bool failed_requests_dominate(const ServiceEstimates& s) {
   return fails_requests_while_up(s) &&
-         failed_share_of(s).value_or(Estimate{}).value > 2.0 * s.unavailability.value;
+         failed_request_share(s).value_or(Estimate{}).value > 2.0 * s.unavailability.value;
 }
-/// Beyond nine nines, a figure says nothing about a real system.
-inline constexpr double kMostNines = 9.0;
+/// Reports show at most nine nines: a higher estimate says nothing about a real system.
+inline constexpr double kMaxNines = 9.0;
 inline bool is_negligible(double unavailability) { return unavailability < 1e-9; }
-/// About how many runs it takes until its interval is wide enough; 0: it is now.
-double runs_past_doubt(const ServiceEstimates& s, double horizon_s);
+/// Returns roughly how many runs the service needs for a reliable interval; 0 if it has one now.
+double runs_to_clear_warnings(const ServiceEstimates& s, double horizon_s);
 
 struct ObjectiveEstimate {
   std::string name;
   double target = 0.0;
-  Estimate met;         ///< probability that a run meets it
-  std::string of = {};  ///< the service, of experiments the group; empty: all services
-  /// Of availability and requests: whether the mean of all runs meets it. Most runs may, though one
-  /// disaster spoils the mean, and the other way round.
-  std::optional<bool> met_on_average = {};
-  /// Of availability: the probability to meet it by time and by the share of successful requests.
-  /// None: failed requests made no difference in any run.
-  std::optional<Estimate> met_counting_requests = {};
-  /// Of availability: the mean share of failed requests exceeds what it allows, and downtime alone
-  /// is not the reason.
+  Estimate met_probability;  ///< probability that a run meets the objective
+  std::string subject = {};  ///< the service, or the group of an experiment; empty: all services
+  /// For availability and request objectives: whether the mean over all runs meets the target. One
+  /// disaster can spoil the mean although most runs meet the target, and the reverse is possible.
+  std::optional<bool> is_met_on_average = {};
+  /// For an availability objective: the probability that both uptime and the share of successful
+  /// requests meet the target. nullopt if failed requests made no difference in any run.
+  std::optional<Estimate> met_with_requests_probability = {};
+  /// For an availability objective: the mean share of failed requests exceeds the error budget, and
+  /// downtime alone does not explain that.
   bool requests_miss_on_average = false;
 };
 
-/// Money a year, where anything has a price.
+/// Costs per year, in `currency`.
 struct CostEstimates {
   std::string currency;
-  double capital = 0.0;  ///< of what was bought, over its lifetime
+  double capital = 0.0;  ///< purchase prices, spread over the lifetime of the equipment
   double running = 0.0;
   Estimate repairs;
-  Estimate repair_visits;  ///< repairs that have a price, a year
+  Estimate repair_visits_per_year;  ///< counts only repairs that have a price
   Estimate downtime;
   Estimate lost_writes;
-  Estimate all;
+  Estimate total;
 };
 
 struct Estimates {
-  Per per;  ///< how people are told what is counted here by the year
+  RateBasis rate_basis;  ///< how reports show rates; the estimates here are always per year
   std::vector<ServiceEstimates> services;
-  std::vector<GroupEstimates> groups;  ///< those that have failovers
+  std::vector<GroupEstimates> groups;  ///< only groups that have measures, such as failovers
   std::vector<ObjectiveEstimate> objectives;
   std::optional<CostEstimates> costs;
-  /// How long an outage is assumed to be in an upper bound without any, in seconds: the longest
-  /// mean repair in the topology, the horizon at most.
-  double assumed_repair_s = 0.0;
+  /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
+  /// time in the topology, capped at the horizon.
+  double assumed_outage_s = 0.0;
 };
 
-/// Designs that stand side by side are told by the same: all by the run if one of them is.
+/// Makes all designs report per run if any of them does, so that they can be shown side by side.
 template <class Designs>
-void tell_alike(Designs& designs) {
-  for (const auto& one : designs) {
-    if (!one.estimates.per.run) continue;
-    const Per per = one.estimates.per;
-    for (auto& design : designs) design.estimates.per = per;
+void unify_rate_basis(Designs& designs) {
+  for (const auto& candidate : designs) {
+    if (!candidate.estimates.rate_basis.is_per_run) continue;
+    const RateBasis rate_basis = candidate.estimates.rate_basis;
+    for (auto& design : designs) design.estimates.rate_basis = rate_basis;
     return;
   }
 }
 
-/// How much is told: each further step takes longer.
+/// How much `estimate` computes. Each level includes the previous one and takes longer.
 enum class Detail : unsigned char {
-  means,       ///< and probabilities
-  with_blame,  ///< besides, what took services down, and what kept them down
-  all,         ///< besides, quantiles
+  means,        ///< means and probabilities
+  with_causes,  ///< adds the breakdown by cause and by cut set
+  all,          ///< adds quantiles
 };
 
-/// Uses plain runs alone. For an Outcome with rare-event sampling, see rare_events/combine.hpp.
+/// Computes estimates from plain runs only. rare_events/combine.hpp adds rare-event sampling.
 Estimates estimate(const System& system, const Campaign& campaign, const RunsSummary& summary,
                    Detail detail = Detail::all);
 
-/// Returns half the width of an interval, as a share of its value; infinite for a value of 0.
+/// Returns the half-width of the confidence interval divided by the value; infinite if value is 0.
 inline double relative_half_width(const Estimate& e) {
   return e.value > 0 ? 0.5 * (e.high - e.low) / e.value : kNever;
 }
-/// Returns the number of runs that make most of a sum: (sum)² / sum of squares (Kish, "Survey
-/// Sampling", 1965).
+/// Returns sum² / sum of squares: the number of equal runs that would carry as much information
+/// (Kish, "Survey Sampling", 1965).
 inline double effective_sample_size(const PairSums& sums) {
   return sums.xx > 0 ? sums.x * sums.x / sums.xx : 0.0;
 }
 
-/// Returns the warnings about the losses of a group.
-const std::vector<SeldomSeen>& warnings_of(const GroupEstimates& group);
+/// Returns the sampling warnings about the group's data loss.
+const std::vector<SamplingWarning>& warnings_of(const GroupEstimates& group);
 
-/// Whether any figure comes from rare-event sampling.
+/// True if any estimate comes from rare-event sampling.
 bool uses_branches(const Estimates& estimates);
 
-/// Simulates the failure of each part, and notes the outcome in each whole service. Leaves it
-/// unknown if interrupted.
-void add_single_failures(const Prepared& topology, Estimates& estimates,
+/// Simulates each single failure and sets `single_failures` of every top-level service. Leaves them
+/// unset if interrupted.
+void add_single_failures(const PreparedTopology& topology, Estimates& estimates,
                          const std::atomic<bool>* interrupted = nullptr);
 
-/// Of all groups together; none: no group counts its writes.
-std::optional<Estimate> lost_writes_of(const Estimates& estimates);
+/// Returns the lost writes per year of all groups, or nullopt if no group has a write rate.
+std::optional<Estimate> total_lost_writes(const Estimates& estimates);
 
-/// Of a service quickly: the length of its outages, their number, or else its downtime.
-Estimate estimate_for_precision(const System& system, const Campaign& campaign,
-                                const RunsSummary& summary, const ServiceSummary& service);
+/// Quickly estimates `campaign.precision_measure` for one service: the outage duration, the outages
+/// per run or, for any other measure, the downtime per run.
+Estimate estimate_precision_measure(const System& system, const Campaign& campaign,
+                                    const RunsSummary& summary, const ServiceSummary& service);
 
 }  // namespace nines

@@ -4,162 +4,183 @@
 #include <cmath>
 
 #include "models/catalogue/catalogue.hpp"
-#include "models/measures/close_look.hpp"
 #include "models/measures/service_hours.hpp"
+#include "models/measures/state_measures.hpp"
 #include "models/mechanisms/experiment.hpp"
-#include "models/mechanisms/work.hpp"
+#include "models/mechanisms/maintenance.hpp"
 
 namespace nines {
 namespace {
 
-using Counts = Measure::Kind;
+using MeasureKind = Measure::Kind;
 using S = ServiceEstimates;
 using G = GroupEstimates;
 using L = LossEstimates;
 using C = CostEstimates;
-using Load = ExactService::Load;
+using LoadMetrics = ExactService::LoadMetrics;
 
 template <class T>
-T* if_any(T& figure) {
-  return &figure;
+T* pointer_or_null(T& field) {
+  return &field;
 }
 template <class T>
-T* if_any(std::optional<T>& figure) {
-  return figure ? &*figure : nullptr;
+T* pointer_or_null(std::optional<T>& field) {
+  return field ? &*field : nullptr;
 }
-/// `without`: the state where there is no mean.
-Told is(Told::State without, Estimate* mean, Quantiles* spread = nullptr, double* most = nullptr) {
-  return mean != nullptr ? Told{Told::State::seen, mean, spread, most} : Told{without};
+/// Returns a slot for these fields, or an empty slot in `state_if_null` if `mean` is null.
+MeasureSlot make_slot(MeasureSlot::State state_if_null, Estimate* mean,
+                      Quantiles* quantiles = nullptr, double* max = nullptr) {
+  return mean != nullptr ? MeasureSlot{MeasureSlot::State::estimated, mean, quantiles, max}
+                         : MeasureSlot{state_if_null};
 }
-Told is(std::optional<DelayEstimate>& d, double* most = nullptr) {
-  return d ? Told{Told::State::seen, &d->mean_s, &d->quantiles_s, most} : Told{Told::State::unseen};
+MeasureSlot make_slot(std::optional<DurationEstimate>& d, double* max = nullptr) {
+  return d ? MeasureSlot{MeasureSlot::State::estimated, &d->mean_s, &d->quantiles_s, max}
+           : MeasureSlot{MeasureSlot::State::no_data};
 }
-Told where(bool applies, Told told) {
-  if (!applies) told.state = Told::State::none;
-  return told;
+MeasureSlot applicable_if(bool applies, MeasureSlot slot) {
+  if (!applies) slot.state = MeasureSlot::State::not_applicable;
+  return slot;
 }
 
-// The fields of a measure: its mean, then its quantiles and its largest value, if it has any.
+// Builds a slot from member pointers: the mean, then optionally the quantiles and the maximum.
 template <auto... kFields>
-constexpr auto kAt = [](auto& of) { return is(Told::State::none, if_any(of.*kFields)...); };
-/// What is not asked of runs that end with the first outage.
+constexpr auto kSlotOf = [](auto& subject) {
+  return make_slot(MeasureSlot::State::not_applicable, pointer_or_null(subject.*kFields)...);
+};
+/// Returns the slot of a measure that does not apply if runs end at the first outage.
 template <auto... kFields>
-Told to_the_end(S& s) {
-  return where(!s.until_first_outage, is(Told::State::unseen, if_any(s.*kFields)...));
+MeasureSlot full_run_slot(S& s) {
+  return applicable_if(!s.until_first_outage,
+                       make_slot(MeasureSlot::State::no_data, pointer_or_null(s.*kFields)...));
 }
 template <auto kField>
-Told of_takeovers(G& g) {
-  return where(g.takes_over, kAt<kField>(g));
+MeasureSlot failover_slot(G& g) {
+  return applicable_if(g.has_failover, kSlotOf<kField>(g));
 }
 template <bool L::*kApplies, auto... kFields>
-Told of_losses(G& g) {
-  return g.losses ? where(*g.losses.*kApplies, kAt<kFields...>(*g.losses)) : Told{};
+MeasureSlot loss_slot(G& g) {
+  return g.losses ? applicable_if(*g.losses.*kApplies, kSlotOf<kFields...>(*g.losses))
+                  : MeasureSlot{};
 }
 
-Exactly yearly(double per_s) { return per_s * kYear_s; }
-Exactly yearly(const std::optional<double>& per_s) { return per_s ? yearly(*per_s) : std::nullopt; }
-template <auto kRate>
-constexpr auto kYearly = [](const auto& x) { return yearly(x.*kRate); };
-template <auto kRate>
-Exactly of_load(const ExactService& x) {
-  return x.load ? kYearly<kRate>(*x.load) : std::nullopt;
+ExactValue exact_per_year(double per_s) { return per_s * kYear_s; }
+ExactValue exact_per_year(const std::optional<double>& per_s) {
+  return per_s ? exact_per_year(*per_s) : std::nullopt;
 }
 template <auto kRate>
-Exactly of_solved_takeovers(const ExactGroup& x) {
-  return x.takes_over ? kYearly<kRate>(x) : std::nullopt;
+constexpr auto kExactPerYear = [](const auto& x) { return exact_per_year(x.*kRate); };
+template <auto kRate>
+ExactValue exact_load_rate(const ExactService& x) {
+  return x.load ? kExactPerYear<kRate>(*x.load) : std::nullopt;
+}
+template <auto kRate>
+ExactValue exact_failover_rate(const ExactGroup& x) {
+  return x.has_failover ? kExactPerYear<kRate>(x) : std::nullopt;
 }
 template <auto kMean>
-Exactly of_outages(const ExactService& x) {
+ExactValue exact_outage_mean(const ExactService& x) {
   return x.outages_per_s > 0 ? std::optional<double>((x.*kMean)()) : std::nullopt;
 }
 
 }  // namespace
 
-std::optional<Estimate> Told::estimate() const {
-  if (state == State::sure) return Estimate{*number, *number, *number};
-  return state == State::seen && mean != nullptr ? std::optional(*mean) : std::nullopt;
+std::optional<Estimate> MeasureSlot::estimate() const {
+  if (state == State::deterministic) return Estimate{*scalar, *scalar, *scalar};
+  return state == State::estimated && mean != nullptr ? std::optional(*mean) : std::nullopt;
 }
 
 const std::vector<ServiceMeasure>& service_measures() {
   using X = ExactService;
   static const std::vector<ServiceMeasure> measures{
-      {{"unavailability", "Share of the time in which the service is down.", Counts::share},
-       to_the_end<&S::unavailability>,
-       [](const X& x) { return Exactly(x.unavailability); }},
-      {{"availability", "Share of the time in which the service is available.", Counts::share,
+      {{"unavailability", "Share of the time in which the service is down.", MeasureKind::share},
+       full_run_slot<&S::unavailability>,
+       [](const X& x) { return ExactValue(x.unavailability); }},
+      {{"availability", "Share of the time in which the service is available.", MeasureKind::share,
         true},
-       to_the_end<&S::availability>,
-       [](const X& x) { return Exactly(1.0 - x.unavailability); }},
-      {{"nines", "Availability as a number of nines: 99.9 % is 3.", Counts::amount, true},
-       to_the_end<&S::nines>,
-       [](const X& x) { return Exactly(-std::log10(x.unavailability)); }},
+       full_run_slot<&S::availability>,
+       [](const X& x) { return ExactValue(1.0 - x.unavailability); }},
+      {{"nines", "Availability as a number of nines: 99.9 % is 3.", MeasureKind::amount, true},
+       full_run_slot<&S::nines>,
+       [](const X& x) { return ExactValue(-std::log10(x.unavailability)); }},
       {{"downtime_per_year_s", "Downtime a year; its quantiles are those of a run.",
-        Counts::time_per_year},
-       to_the_end<&S::downtime_per_year_s, &S::downtime_quantiles_s, &S::largest_downtime_s>,
-       kYearly<&X::unavailability>,
+        MeasureKind::time_per_year},
+       full_run_slot<&S::downtime_per_year_s, &S::downtime_quantiles_s,
+                     &S::max_downtime_per_year_s>,
+       kExactPerYear<&X::unavailability>,
        {nullptr, true, "largest"}},
-      {{"outages_per_year", "Number of outages a year.", Counts::count_per_year},
-       to_the_end<&S::outages_per_year>,
-       kYearly<&X::outages_per_s>},
-      {{"outage_duration_s", "Length of an outage.", Counts::time},
-       to_the_end<&S::outage_length_s, &S::outage_length_quantiles_s, &S::longest_outage_s>,
-       of_outages<&X::mean_outage_s>,
+      {{"outages_per_year", "Number of outages a year.", MeasureKind::count_per_year},
+       full_run_slot<&S::outages_per_year>,
+       kExactPerYear<&X::outages_per_s>},
+      {{"outage_duration_s", "Length of an outage.", MeasureKind::time},
+       full_run_slot<&S::outage_duration_s, &S::outage_duration_quantiles_s, &S::longest_outage_s>,
+       exact_outage_mean<&X::mean_outage_s>,
        {nullptr, true, "largest"}},
-      {{"time_between_outages_s", "Time from the end of an outage to the next one.", Counts::time,
-        true},
-       to_the_end<&S::time_between_s, &S::time_between_quantiles_s>,
-       of_outages<&X::mean_up_s>,
+      {{"time_between_outages_s", "Time from the end of an outage to the next one.",
+        MeasureKind::time, true},
+       full_run_slot<&S::time_between_outages_s, &S::between_outages_quantiles_s>,
+       exact_outage_mean<&X::mean_uptime_s>,
        {nullptr, true}},
-      {{"no_outage_probability", "Probability that a run has no outage.", Counts::share, true},
-       kAt<&S::no_outage>},
-      {{"time_to_first_outage_s", "Time from the start to the first outage.", Counts::time, true},
+      {{"no_outage_probability", "Probability that a run has no outage.", MeasureKind::share, true},
+       kSlotOf<&S::no_outage_probability>},
+      {{"time_to_first_outage_s", "Time from the start to the first outage.", MeasureKind::time,
+        true},
        [](S& s) {
-         if (!s.first_outage_quantiles_s) return Told{Told::State::unseen};
-         return Told{Told::State::seen, if_any(s.first_outage_s), &*s.first_outage_quantiles_s};
+         if (!s.first_outage_quantiles_s) return MeasureSlot{MeasureSlot::State::no_data};
+         return MeasureSlot{MeasureSlot::State::estimated, pointer_or_null(s.first_outage_s),
+                            &*s.first_outage_quantiles_s};
        },
-       [](const X& x) { return x.first_outage_s ? Exactly(x.first_outage_s) : std::nullopt; },
+       [](const X& x) {
+         return x.mean_time_to_outage_s ? ExactValue(x.mean_time_to_outage_s) : std::nullopt;
+       },
        {nullptr, true}},
       {{"degraded_per_year_s",
         "Time a year in which the service is up but serves less than it is offered.",
-        Counts::time_per_year},
-       kAt<&S::degraded_per_year_s>,
-       of_load<&Load::degraded>,
-       {&ServiceSummary::degraded}},
-      {{"request_availability", "Share of the requests that are served.", Counts::share, true},
-       kAt<&S::request_availability>,
-       [](const X& x) { return x.load ? Exactly(1.0 - x.load->unserved) : std::nullopt; }},
+        MeasureKind::time_per_year},
+       kSlotOf<&S::degraded_per_year_s>,
+       exact_load_rate<&LoadMetrics::degraded_fraction>,
+       {&ServiceSummary::degraded_time}},
+      {{"request_availability", "Share of the requests that are served.", MeasureKind::share, true},
+       kSlotOf<&S::request_availability>,
+       [](const X& x) {
+         return x.load ? ExactValue(1.0 - x.load->unserved_fraction) : std::nullopt;
+       }},
       {{"saturated_per_year_s", "Time a year in which a queue grows without limit.",
-        Counts::time_per_year},
-       kAt<&S::saturated_per_year_s>,
-       of_load<&Load::saturated>,
-       {&ServiceSummary::saturated}},
-      {{"response_time_s", "Response time of a request.", Counts::time},
+        MeasureKind::time_per_year},
+       kSlotOf<&S::saturated_per_year_s>,
+       exact_load_rate<&LoadMetrics::saturated_fraction>,
+       {&ServiceSummary::saturated_time}},
+      {{"response_time_s", "Response time of a request.", MeasureKind::time},
        [](S& s) {
-         return where(
+         return applicable_if(
              s.degraded_per_year_s.has_value(),
-             is(Told::State::unseen, if_any(s.response_s), if_any(s.response_quantiles_s)));
+             make_slot(MeasureSlot::State::no_data, pointer_or_null(s.response_time_s),
+                       pointer_or_null(s.response_quantiles_s)));
        },
-       [](const X& x) { return x.load ? Exactly(x.load->response_s) : std::nullopt; },
+       [](const X& x) { return x.load ? ExactValue(x.load->mean_response_s) : std::nullopt; },
        {nullptr, true}},
       {{"failed_requests_per_year", "Number of requests a year that are not served."},
-       kAt<&S::failed_requests_per_year>,
-       of_load<&Load::failed_per_s>,
-       {&ServiceSummary::unserved}},
+       kSlotOf<&S::failed_requests_per_year>,
+       exact_load_rate<&LoadMetrics::failed_requests_per_s>,
+       {&ServiceSummary::failed_requests}},
       {{"stale_reads_per_year", "Number of answers a year from copies that lack writes."},
-       kAt<&S::stale_per_year>,
+       kSlotOf<&S::stale_reads_per_year>,
        [](const X& x) {
-         return x.load && x.load->stale_per_s > 0 ? yearly(x.load->stale_per_s) : std::nullopt;
+         return x.load && x.load->stale_reads_per_s > 0 ? exact_per_year(x.load->stale_reads_per_s)
+                                                        : std::nullopt;
        },
-       {&ServiceSummary::stale}},
+       {&ServiceSummary::stale_responses}},
       {{"lost_sessions_per_year", "Number of sessions a year that are lost with their members."},
        [](S& s) {
-         return is({}, if_any(s.lost_sessions_per_year), nullptr, &s.largest_loss_of_sessions);
+         return make_slot({}, pointer_or_null(s.lost_sessions_per_year), nullptr,
+                          &s.max_session_loss);
        },
-       kYearly<&X::lost_sessions_per_s>,
+       kExactPerYear<&X::lost_sessions_per_s>,
        {nullptr, false, "largest_loss"}},
-      {{"session_lost_probability", "Probability that a session is lost.", Counts::share},
-       kAt<&S::session_lost>,
-       [](const X& x) { return x.session_lost ? Exactly(x.session_lost) : std::nullopt; }}};
+      {{"session_lost_probability", "Probability that a session is lost.", MeasureKind::share},
+       kSlotOf<&S::session_loss_probability>,
+       [](const X& x) {
+         return x.session_loss_probability ? ExactValue(x.session_loss_probability) : std::nullopt;
+       }}};
   return measures;
 }
 
@@ -167,113 +188,125 @@ const std::vector<GroupMeasure>& group_measures() {
   using X = ExactGroup;
   static const std::vector<GroupMeasure> measures{
       {{"failovers_per_year", "Number of takeovers or elections a year, whatever became of them."},
-       of_takeovers<&G::failovers_per_year>,
-       of_solved_takeovers<&X::begun_per_s>,
-       {&GroupSummary::begun}},
+       failover_slot<&G::failovers_per_year>,
+       exact_failover_rate<&X::failovers_per_s>,
+       {&GroupSummary::started}},
       {{"failed_failovers_per_year", "Number of those that did not come to their end."},
-       of_takeovers<&G::failed_per_year>,
-       of_solved_takeovers<&X::failed_per_s>,
+       failover_slot<&G::failed_failovers_per_year>,
+       exact_failover_rate<&X::failed_failovers_per_s>,
        {&GroupSummary::failed}},
       {{"failbacks_per_year", "Number of roles a year that go back to the member that had them."},
-       of_takeovers<&G::failbacks_per_year>,
-       of_solved_takeovers<&X::returned_per_s>,
-       {&GroupSummary::returned}},
+       failover_slot<&G::failbacks_per_year>,
+       exact_failover_rate<&X::failbacks_per_s>,
+       {&GroupSummary::failbacks}},
       {{"split_brain_per_year_s", "Time a year in which more members are active than should be.",
-        Counts::time_per_year},
-       of_takeovers<&G::split_brain_per_year_s>,
-       of_solved_takeovers<&X::split>,
-       {&GroupSummary::split_s}},
+        MeasureKind::time_per_year},
+       failover_slot<&G::split_brain_per_year_s>,
+       exact_failover_rate<&X::split_brain_fraction>,
+       {&GroupSummary::split_brain_s}},
       {{"unfounded_failovers_per_year", "Number of takeovers a year though nothing had failed."},
-       of_takeovers<&G::unfounded_per_year>,
-       of_solved_takeovers<&X::unfounded_per_s>,
-       {&GroupSummary::unfounded}},
+       failover_slot<&G::false_alarms_per_year>,
+       exact_failover_rate<&X::false_alarms_per_s>,
+       {&GroupSummary::false_alarms}},
       {{"false_alarms_per_year", "Number of times a year that a member that is well is left out."},
-       [](G& g) { return where(!g.takes_over, kAt<&G::unfounded_per_year>(g)); },
-       [](const X& x) { return x.takes_over ? std::nullopt : yearly(x.unfounded_per_s); }},
-      {{"detection_s", "Time from a failure until it is noticed.", Counts::time},
-       [](G& g) { return is(g.detection); },
+       [](G& g) { return applicable_if(!g.has_failover, kSlotOf<&G::false_alarms_per_year>(g)); },
+       [](const X& x) {
+         return x.has_failover ? std::nullopt : exact_per_year(x.false_alarms_per_s);
+       }},
+      {{"detection_s", "Time from a failure until it is noticed.", MeasureKind::time},
+       [](G& g) { return make_slot(g.detection_time); },
        nullptr,
        {nullptr, true}},
-      {{"takeover_s", "Time from the notice until another member serves.", Counts::time},
-       [](G& g) { return where(g.takes_over, is(g.takeover)); },
+      {{"takeover_s", "Time from the notice until another member serves.", MeasureKind::time},
+       [](G& g) { return applicable_if(g.has_failover, make_slot(g.failover_time)); },
        nullptr,
        {nullptr, true}},
-      {{"recovery_s", "Time from the failure until another member serves.", Counts::time},
-       [](G& g) { return where(g.takes_over, is(g.recovery)); },
+      {{"recovery_s", "Time from the failure until another member serves.", MeasureKind::time},
+       [](G& g) { return applicable_if(g.has_failover, make_slot(g.recovery_time)); },
        nullptr,
        {nullptr, true}},
       {{"unknown_commits_per_year",
         "Number of writes a year that were under way when a primary or leader failed: they may be "
         "done or not."},
-       kAt<&G::unknown_commits_per_year>,
+       kSlotOf<&G::unknown_commits_per_year>,
        nullptr,
-       {&GroupSummary::unknown}},
-      {{"waiting_writes", "Number of writes that wait in a queue, on average.", Counts::amount},
+       {&GroupSummary::unknown_commits}},
+      {{"waiting_writes", "Number of writes that wait in a queue, on average.",
+        MeasureKind::amount},
        [](G& g) {
-         return g.buffer ? is({}, &g.buffer->waiting, nullptr, &g.buffer->most) : Told{};
+         return g.queue ? make_slot({}, &g.queue->mean_backlog, nullptr, &g.queue->max_backlog)
+                        : MeasureSlot{};
        },
        nullptr,
        {nullptr, false, "largest"}},
-      {{"wait_s", "Time that a write waits in a queue.", Counts::time},
-       [](G& g) { return g.buffer ? is({}, &g.buffer->wait_s) : Told{}; }},
+      {{"wait_s", "Time that a write waits in a queue.", MeasureKind::time},
+       [](G& g) { return g.queue ? make_slot({}, &g.queue->mean_wait_s) : MeasureSlot{}; }},
       {{"lost_writes_per_year",
         "Number of acknowledged writes a year that are lost; its quantiles are those of a run."},
-       of_losses<&L::counted, &L::lost_writes_per_year, &L::lost_writes_quantiles,
-                 &L::largest_loss>,
-       kYearly<&X::lost_writes_per_s>,
+       loss_slot<&L::has_write_rate, &L::lost_writes_per_year, &L::lost_writes_quantiles,
+                 &L::max_writes_per_loss>,
+       kExactPerYear<&X::lost_writes_per_s>,
        {&GroupSummary::lost_writes, true, "largest_loss"}},
       {{"lost_writes_of_a_loss", "Number of acknowledged writes that are lost at a time.",
-        Counts::amount},
-       [](G& g) { return g.losses && g.losses->counted ? is(g.losses->writes) : Told{}; },
+        MeasureKind::amount},
+       [](G& g) {
+         return g.losses && g.losses->has_write_rate ? make_slot(g.losses->writes_per_loss)
+                                                     : MeasureSlot{};
+       },
        nullptr,
        {nullptr, true}},
       {{"losses_per_year", "Number of times a year that acknowledged writes are lost."},
-       of_losses<&L::followed, &L::losses_per_year>,
+       loss_slot<&L::tracks_write_losses, &L::write_losses_per_year>,
        nullptr,
-       {&GroupSummary::losses}},
-      {{"recovery_point_s", "Time that a loss of writes reaches back.", Counts::time},
+       {&GroupSummary::write_loss_events}},
+      {{"recovery_point_s", "Time that a loss of writes reaches back.", MeasureKind::time},
        [](G& g) {
-         return g.losses && g.losses->followed ? is(g.losses->reach_s, &g.losses->furthest_s)
-                                               : Told{};
+         return g.losses && g.losses->tracks_write_losses
+                    ? make_slot(g.losses->recovery_point_s, &g.losses->max_recovery_point_s)
+                    : MeasureSlot{};
        },
        nullptr,
        {nullptr, true, "largest"}},
       {{"data_losses_per_year", "Number of times a year that all copies are lost."},
-       of_losses<&L::may_lose_data, &L::data_losses_per_year>,
-       kYearly<&X::data_losses_per_s>,
+       loss_slot<&L::can_lose_all_data, &L::data_losses_per_year>,
+       kExactPerYear<&X::data_losses_per_s>,
        {&GroupSummary::data_losses}}};
   return measures;
 }
 
 const std::vector<CostMeasure>& cost_measures() {
-  constexpr Counts kMoney = Counts::money_per_year;
+  constexpr MeasureKind kMoney = MeasureKind::money_per_year;
   static const std::vector<CostMeasure> measures{
-      {{"cost_per_year", "Cost a year, in all.", kMoney}, kAt<&C::all>},
+      {{"cost_per_year", "Cost a year, in all.", kMoney}, kSlotOf<&C::total>},
       {{"capital_cost_per_year", "Purchases, over their lifetime.", kMoney},
-       [](C& c) { return Told{.state = Told::State::sure, .number = &c.capital}; }},
+       [](C& c) {
+         return MeasureSlot{.state = MeasureSlot::State::deterministic, .scalar = &c.capital};
+       }},
       {{"running_cost_per_year", "Cost of running what is bought.", kMoney},
-       [](C& c) { return Told{.state = Told::State::sure, .number = &c.running}; }},
-      {{"repair_cost_per_year", "Cost of repairs.", kMoney}, kAt<&C::repairs>},
+       [](C& c) {
+         return MeasureSlot{.state = MeasureSlot::State::deterministic, .scalar = &c.running};
+       }},
+      {{"repair_cost_per_year", "Cost of repairs.", kMoney}, kSlotOf<&C::repairs>},
       {{"repair_visits_per_year", "Number of repairs a year that have a price."},
-       kAt<&C::repair_visits>},
-      {{"downtime_cost_per_year", "Cost of downtime.", kMoney}, kAt<&C::downtime>},
+       kSlotOf<&C::repair_visits_per_year>},
+      {{"downtime_cost_per_year", "Cost of downtime.", kMoney}, kSlotOf<&C::downtime>},
       {{"lost_writes_cost_per_year", "Cost of acknowledged writes that are lost.", kMoney},
-       kAt<&C::lost_writes>}};
+       kSlotOf<&C::lost_writes>}};
   return measures;
 }
 
-std::vector<const Measure*> service_figures() {
+std::vector<const Measure*> extra_service_measures() {
   std::vector<const Measure*> all;
-  for (const Measure& measure : looked_measures()) all.push_back(&measure);
+  for (const Measure& measure : state_measures()) all.push_back(&measure);
   all.push_back(&kAvailabilityInServiceHours);
   return all;
 }
 
-std::vector<const Measure*> group_figures() {
+std::vector<const Measure*> extra_group_measures() {
   std::vector<const Measure*> all;
-  const auto add = [&](const auto& more) { all.insert(all.end(), more.begin(), more.end()); };
+  const auto add = [&](const auto& extras) { all.insert(all.end(), extras.begin(), extras.end()); };
   for (const Policy& policy : all_policies()) add(policy.measures);
-  add(work_measures());
+  add(maintenance_measures());
   add(experiment_measures());
   return all;
 }
@@ -282,53 +315,53 @@ const std::vector<const Measure*>& all_measures() {
   static const std::vector<const Measure*> measures = [] {
     std::vector<const Measure*> all;
     for (const Measure& measure : service_measures()) all.push_back(&measure);
-    std::ranges::copy(service_figures(), std::back_inserter(all));
+    std::ranges::copy(extra_service_measures(), std::back_inserter(all));
     for (const Measure& measure : group_measures()) all.push_back(&measure);
-    std::ranges::copy(group_figures(), std::back_inserter(all));
+    std::ranges::copy(extra_group_measures(), std::back_inserter(all));
     for (const Measure& measure : cost_measures()) all.push_back(&measure);
     return all;
   }();
   return measures;
 }
 
-std::vector<std::optional<Estimate>> estimates_of(const Estimates& estimates,
-                                                  std::string_view key) {
+std::vector<std::optional<Estimate>> estimates_for_measure(const Estimates& estimates,
+                                                           std::string_view key) {
   std::vector<std::optional<Estimate>> found;
-  const auto add = [&](const auto& measures, const auto& of) {
+  const auto add = [&](const auto& measures, const auto& subject) {
     for (const auto& measure : measures) {
       if (measure.key != key) continue;
-      const Told told = measure.told(of);
-      if (told.state != Told::State::none) found.push_back(told.estimate());
+      const MeasureSlot slot = measure.read_slot(subject);
+      if (slot.state != MeasureSlot::State::not_applicable) found.push_back(slot.estimate());
     }
   };
-  const auto add_figures = [&](const std::vector<FigureEstimate>& figures) {
-    for (const FigureEstimate& figure : figures) {
-      if (figure.measure->key == key) found.emplace_back(figure.estimate);
+  const auto add_extras = [&](const std::vector<MeasureEstimate>& extras) {
+    for (const MeasureEstimate& extra : extras) {
+      if (extra.measure->key == key) found.emplace_back(extra.estimate);
     }
   };
   for (const ServiceEstimates& service : estimates.services) {
-    if (service.part_of) continue;
+    if (service.parent) continue;
     add(service_measures(), service);
-    add_figures(service.figures);
+    add_extras(service.extra_measures);
   }
   for (const GroupEstimates& group : estimates.groups) {
     add(group_measures(), group);
-    add_figures(group.figures);
+    add_extras(group.extra_measures);
   }
   if (estimates.costs) add(cost_measures(), *estimates.costs);
   return found;
 }
 
-std::string measure_called(const std::string& word) {
-  if (word == "outages") return "outages_per_year";
-  if (word == "outage-duration") return "outage_duration_s";
-  return find_measure(word) != nullptr ? word : "";
+std::string resolve_measure_key(const std::string& name) {
+  if (name == "outages") return "outages_per_year";
+  if (name == "outage-duration") return "outage_duration_s";
+  return find_measure(name) != nullptr ? name : "";
 }
 
 const Measure* find_measure(std::string_view key) {
   const auto& all = all_measures();
-  const auto at = std::ranges::find_if(all, [&](const auto* m) { return m->key == key; });
-  return at == all.end() ? nullptr : *at;
+  const auto it = std::ranges::find_if(all, [&](const auto* m) { return m->key == key; });
+  return it == all.end() ? nullptr : *it;
 }
 
 }  // namespace nines

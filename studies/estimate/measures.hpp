@@ -1,4 +1,4 @@
-// Every measure of a result, once: where the estimates have it, and where the exact answer does.
+// The table of all measures, with accessors for their values in simulated and in exact results.
 #pragma once
 
 #include <optional>
@@ -11,59 +11,62 @@
 
 namespace nines {
 
-/// A measure as some result has it: where the result keeps its figures.
-struct Told {
+/// Points to the fields in which one result stores one measure.
+struct MeasureSlot {
   enum class State : unsigned char {
-    none,    ///< it makes no sense there
-    unseen,  ///< it does, but there was nothing to take it from
-    seen,
-    sure  ///< no matter of chance
+    not_applicable,
+    no_data,  ///< the measure applies, but no run observed it
+    estimated,
+    deterministic  ///< a fixed value that needs no confidence interval
   };
-  State state = State::none;
-  Estimate* mean = nullptr;  ///< null: only the quantiles are known, or it is sure
+  State state = State::not_applicable;
+  Estimate* mean = nullptr;  ///< null if deterministic, or if only quantiles are known
   Quantiles* quantiles = nullptr;
-  double* number = nullptr;  ///< the largest that was seen, or the value that is sure
+  double* scalar = nullptr;  ///< the observed maximum, or the deterministic value
   std::optional<Estimate> estimate() const;
 };
 
-/// The same in an exact answer: null where there is nothing to take it from.
-using Exactly = std::optional<std::optional<double>>;
+/// A measure in an exact solution. Outer nullopt: not applicable; inner nullopt: no value exists.
+using ExactValue = std::optional<std::optional<double>>;
 
-template <class Estimated, class Solved, class Summed>
-struct MeasureOf : Measure {
-  Told (*kept)(Estimated&) = nullptr;
-  Exactly (*exactly)(const Solved&) = nullptr;  ///< none: only runs tell it
+template <class Subject, class Exact, class Summary>
+struct MeasureAccessor : Measure {
+  MeasureSlot (*get_slot)(Subject&) = nullptr;
+  ExactValue (*get_exact)(const Exact&) = nullptr;  ///< null: only simulation gives the measure
   struct {
-    /// The sums by run of which it is the yearly mean. Null: estimates.cpp has a formula for it.
-    PairSums Summed::*summed = nullptr;
-    bool spread = false;         ///< it has quantiles
-    std::string_view most = {};  ///< what the largest value is called; empty: it is not told
-  } runs = {};
-  /// For reading only.
-  Told told(const Estimated& of) const { return kept(const_cast<Estimated&>(of)); }
+    /// The sums whose yearly mean is the measure; null if estimates.cpp has a special formula.
+    PairSums Summary::*run_sums = nullptr;
+    bool has_quantiles = false;
+    std::string_view max_key = {};  ///< JSON key of the observed maximum; empty: not reported
+  } simulation = {};
+  /// Returns the slot of a const result. Do not write through its pointers.
+  MeasureSlot read_slot(const Subject& subject) const {
+    return get_slot(const_cast<Subject&>(subject));
+  }
 };
-using ServiceMeasure = MeasureOf<ServiceEstimates, ExactService, ServiceSummary>;
-using GroupMeasure = MeasureOf<GroupEstimates, ExactGroup, GroupSummary>;
-using CostMeasure = MeasureOf<CostEstimates, Exact, CostSummary>;
+using ServiceMeasure = MeasureAccessor<ServiceEstimates, ExactService, ServiceSummary>;
+using GroupMeasure = MeasureAccessor<GroupEstimates, ExactGroup, GroupSummary>;
+using CostMeasure = MeasureAccessor<CostEstimates, ExactSolution, CostSummary>;
 
-/// In the order in which results have them.
+/// Returns the measures of a service, in output order.
 const std::vector<ServiceMeasure>& service_measures();
 const std::vector<GroupMeasure>& group_measures();
-/// Money; only the cost of what is bought and of running it is sure.
+/// Returns the cost measures. Only the capital and running costs are deterministic.
 const std::vector<CostMeasure>& cost_measures();
 
-/// Measures that close looks, policies and mechanisms declare, and that stand in `figures`.
-std::vector<const Measure*> service_figures();
-std::vector<const Measure*> group_figures();
-/// All of the above.
+/// Returns the measures that have no field of their own, and are stored in `extra_measures`.
+std::vector<const Measure*> extra_service_measures();
+std::vector<const Measure*> extra_group_measures();
+/// Returns every measure of services, groups and costs.
 const std::vector<const Measure*>& all_measures();
-/// Null if there is none of that key.
+/// Returns the measure with this key, or null.
 const Measure* find_measure(std::string_view key);
-/// The key that a person means: "outages" is short for "outages_per_year". Empty: there is none.
-std::string measure_called(const std::string& word);
+/// Returns the key for a name that a user typed ("outages" means "outages_per_year"), or "".
+std::string resolve_measure_key(const std::string& name);
 
-/// What is known of a measure, by service, group or of the costs; of one absent where there was
-/// nothing to take it from. None: nothing has that measure.
-std::vector<std::optional<Estimate>> estimates_of(const Estimates& estimates, std::string_view key);
+/// Returns one estimate for each top-level service, group or cost total to which the measure
+/// applies; an entry is nullopt if no run observed the measure there.
+std::vector<std::optional<Estimate>> estimates_for_measure(const Estimates& estimates,
+                                                           std::string_view key);
 
 }  // namespace nines

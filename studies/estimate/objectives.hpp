@@ -1,40 +1,42 @@
-// Objectives: in which share of the runs each is met, by all services together and by each.
+// Estimates the probability that a run meets each objective (SLO, RTO, RPO), in all and by service.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
 
 namespace nines {
 
-/// Those of the topology first. Services have entries of their own where there are several, or
-/// where they state objectives.
-std::vector<ObjectiveEstimate> judge_objectives(const System& system, const Campaign& campaign,
-                                                const RunsSummary& summary,
-                                                const std::vector<ServiceEstimates>& services);
+/// Returns the topology-wide objectives first. Entries for each service follow if there are several
+/// services, or if a service has objectives of its own.
+std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const Campaign& campaign,
+                                                   const RunsSummary& summary,
+                                                   const std::vector<ServiceEstimates>& services);
 
-/// Sets `met_on_average` and `requests_miss_on_average`.
-void judge_means(const Questions& questions, const std::vector<ServiceEstimates>& services,
-                 ObjectiveEstimate& objective);
+/// Sets `is_met_on_average` and `requests_miss_on_average` in `objective`.
+void evaluate_objective_means(const MeasureOptions& measure_options,
+                              const std::vector<ServiceEstimates>& services,
+                              ObjectiveEstimate& objective);
 
-/// Whether an availability target is missed on average because of requests that fail while the
-/// service is up: either its downtime meets the target, or those requests alone miss it.
-bool do_requests_miss(double target, double unavailability, double failed_share);
+/// True if an availability target is missed on average because of requests that fail while the
+/// service is up: either the downtime meets the target, or those requests alone miss it.
+bool is_missed_by_requests(double target, double unavailability, double failed_share);
 
 /// The verdict on an objective. The summary, `--details`, JSON, `--check` and the GUI all use it.
 enum class ObjectiveStatus : unsigned char {
   met,
-  missed_on_average,   ///< though enough runs meet it
-  missed,              ///< too few runs meet it
-  missed_by_requests,  ///< availability that is met only as long as failed requests do not count
+  missed_on_average,   ///< enough runs meet the objective, but the mean does not
+  missed,              ///< too few runs meet the objective
+  missed_by_requests,  ///< availability is met only if failed requests are ignored
 };
 /// Returns "met", "missed_on_average", "missed" or "missed_by_requests".
 const char* name_of(ObjectiveStatus status);
 
-inline constexpr double kDefaultGate = 0.5;
-/// `gate`: the share of the runs that must meet the objective.
-ObjectiveStatus status_of(const ObjectiveEstimate& objective, double gate = kDefaultGate);
+inline constexpr double kDefaultRequiredShare = 0.5;
+/// Returns the verdict, given that `required_share` of the runs must meet the objective.
+ObjectiveStatus objective_status(const ObjectiveEstimate& objective,
+                                 double required_share = kDefaultRequiredShare);
 inline bool fails_check(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
 
-/// Whether it is an RTO or an RPO: a limit on each single outage or loss.
+/// True for an RTO or an RPO, which limits each single outage or loss.
 inline bool is_recovery_objective(const std::string& name) {
   return name == "rto_s" || name.starts_with("rpo");
 }

@@ -5,18 +5,20 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
+
 namespace nines {
 namespace {
 
-/// "-5", "+1.5e3", "-5 %": a spreadsheet reads it as a number, as it does "5".
-bool is_number(std::string_view text) {
+/// True if a spreadsheet reads `text` as a number, such as "-5", "+1.5e3" or "-5 %".
+bool is_spreadsheet_number(std::string_view text) {
   if (text.ends_with('%')) text.remove_suffix(1);
   while (text.ends_with(' ')) text.remove_suffix(1);
   if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
   const std::size_t exponent = text.find_first_of("eE");
-  const auto are_digits = [](std::string_view some, std::string_view more) {
-    return some.find_first_of("0123456789") != std::string_view::npos &&
-           some.find_first_not_of(more) == std::string_view::npos;
+  const auto are_digits = [](std::string_view chars, std::string_view allowed) {
+    return chars.find_first_of("0123456789") != std::string_view::npos &&
+           chars.find_first_not_of(allowed) == std::string_view::npos;
   };
   if (exponent != std::string_view::npos) {
     std::string_view power = text.substr(exponent + 1);
@@ -27,26 +29,26 @@ bool is_number(std::string_view text) {
   return are_digits(number, "0123456789.") && number.find('.') == number.rfind('.');
 }
 
-/// Blanks and apostrophes before the sign change nothing: those that stand there are kept, and one
-/// is put before them.
-bool is_taken_for_formula(std::string_view text) {
+/// True if a spreadsheet may run `text` as a formula. Leading blanks and apostrophes are ignored.
+bool looks_like_formula(std::string_view text) {
   if (text.starts_with('\t') || text.starts_with('\r')) return true;
   const std::size_t first = text.find_first_not_of(" '\t\r\n");
   return first != std::string_view::npos &&
-         std::string_view("=+-@").find(text[first]) != std::string_view::npos && !is_number(text);
+         std::string_view("=+-@").find(text[first]) != std::string_view::npos &&
+         !is_spreadsheet_number(text);
+}
+
+std::string escape_csv_text(const std::string& text) {
+  std::string guarded = looks_like_formula(text) ? "'" + text : text;
+  if (guarded.find_first_of(",\"\r\n") == std::string::npos) return guarded;
+  std::string out = "\"";
+  for (const char c : guarded) out += c == '"' ? std::string("\"\"") : std::string(1, c);
+  return out + "\"";
 }
 
 }  // namespace
 
-std::string csv_text(const std::string& text) {
-  const std::string marked = is_taken_for_formula(text) ? "'" + text : text;
-  if (marked.find_first_of(",\"\r\n") == std::string::npos) return marked;
-  std::string out = "\"";
-  for (const char c : marked) out += c == '"' ? std::string("\"\"") : std::string(1, c);
-  return out + "\"";
-}
-
-std::string csv_cell(double value) {
+std::string format_csv_number(double value) {
   return std::isfinite(value) ? fmt::format("{}", value) : std::string();
 }
 
@@ -55,28 +57,34 @@ Row& Row::add(std::string column, Json cell) {
   return *this;
 }
 
-Row& Row::add(const Row& more) {
-  cells.insert(cells.end(), more.cells.begin(), more.cells.end());
+Row& Row::add(const Row& other) {
+  cells.insert(cells.end(), other.cells.begin(), other.cells.end());
   return *this;
 }
 
-Json Row::json() const {
+Json Row::to_json() const {
   Json object = Json::object();
   object.members() = cells;
   return object;
 }
 
-std::string csv_of(const std::vector<Row>& rows) {
+std::string format_csv_line(const Json::Array& cells) {
+  const auto format_field = [](const Json& cell) {
+    return cell.is_string()   ? escape_csv_text(cell.as_string())
+           : cell.is_number() ? format_csv_number(cell.as_number())
+           : cell.is_null()   ? ""
+                              : cell.dump();
+  };
+  return join(cells, ",", format_field) + "\r\n";
+}
+
+std::string format_csv(const std::vector<Row>& rows) {
   std::string out;
   for (const Row& row : rows) {
-    for (const auto& [column, cell] : row.cells) {
-      out += &row == &rows.front() ? csv_text(column)
-             : cell.is_text()      ? csv_text(cell.text())
-             : cell.is_number()    ? csv_cell(cell.number())
-             : cell.is_null()      ? ""
-                                   : cell.dump();
-      out += &cell == &row.cells.back().second ? "\r\n" : ",";
-    }
+    Json::Array line;
+    for (const auto& [column, cell] : row.cells)
+      line.push_back(&row == &rows.front() ? Json(column) : cell);
+    if (!line.empty()) out += format_csv_line(line);
   }
   return out;
 }

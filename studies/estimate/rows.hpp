@@ -1,4 +1,4 @@
-// Rows: what all outputs for programs print, as JSON, as CSV (RFC 4180) and as columns in Python.
+// Rows: the common form of machine-readable output in JSON, CSV (RFC 4180) and Python.
 #pragma once
 
 #include <string>
@@ -8,21 +8,21 @@
 
 namespace nines {
 
-/// Cells by the name of their column, in order. Two columns may have one name.
+/// An ordered list of column names and values. Column names may repeat.
 struct Row {
   Json::Object cells;
   Row& add(std::string column, Json cell);
-  Row& add(const Row& more);
-  Json json() const;
+  Row& add(const Row& other);
+  Json to_json() const;
 };
 
-/// The columns of the first row as a head; then the others. Numbers are as `csv_cell` has them.
-std::string csv_of(const std::vector<Row>& rows);
+/// Formats a CSV table. The first row supplies only the header; the other rows supply the data.
+std::string format_csv(const std::vector<Row>& rows);
 
-/// A text that a user wrote, or one that holds such a text. A spreadsheet takes a cell that begins
-/// with = + - or @ for a formula: an apostrophe before it says that it is text. Numbers have none.
-std::string csv_text(const std::string& text);
-/// A figure; an infinite or unknown one is empty.
-std::string csv_cell(double value);
+/// Formats one CSV line. Text that starts with = + - or @ and is not a number gets an apostrophe
+/// before it, so that spreadsheets do not run it as a formula. Null gives an empty field.
+std::string format_csv_line(const Json::Array& cells);
+/// Formats a number as a CSV field, which is empty for infinity and NaN.
+std::string format_csv_number(double value);
 
 }  // namespace nines

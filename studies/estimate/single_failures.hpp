@@ -1,8 +1,8 @@
-// Single points of failure and pauses. Every output takes them from here.
+// Finds single points of failure (SPOFs) and pauses, for all outputs.
 //
-// A single point of failure is a part whose failure alone keeps a service down until that part is
-// repaired. If the service returns without the repair, the failure causes a pause. Both are found
-// by simulation: each part fails for good in each of its modes, while nothing else fails.
+// A SPOF is a component whose failure alone keeps a service down until it is repaired. If the
+// service recovers without the repair, the failure causes a pause. Both are found by simulation:
+// each component fails permanently in each of its modes, while nothing else fails.
 #pragma once
 
 #include <atomic>
@@ -10,34 +10,33 @@
 #include <vector>
 
 #include "topologies/loading/prepared.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines {
 
-struct Pause {
-  enum class Until : unsigned char { failover, election, restart, timeout, detection, recovery };
-  std::string part;
-  /// Of the part's worst failure mode, with each delay at its mean and each chance going the more
-  /// likely way.
-  double length_s = 0.0;
-  Until until = Until::recovery;
+struct ServicePause {
+  enum class EndedBy : unsigned char { failover, election, restart, timeout, detection, recovery };
+  std::string component_name;
+  /// For the worst failure mode, with mean delays and the most likely outcome of each choice.
+  double duration_s = 0.0;
+  EndedBy ended_by = EndedBy::recovery;
 };
 /// Returns "failover", "election", "restart", "timeout", "detection" or "recovery".
-const char* name_of(Pause::Until until);
+const char* name_of(ServicePause::EndedBy ended_by);
 
-/// What the failure of one part does to a service.
+/// The effects of single failures on one service.
 struct SingleFailures {
-  std::vector<ProvenPoint> single_points;  ///< in the order of their names
-  std::vector<Pause> pauses;               ///< longest first
+  std::vector<SimulatedSpof> spofs;  ///< sorted by name
+  std::vector<ServicePause> pauses;  ///< longest first
 };
 
-/// Returns one entry for each service of the topology. Failures start from the initial roles, both
-/// at the start of a week and at each service's peak load. Throws Interrupted.
+/// Returns one entry for each service of the topology. Failures are injected with the initial
+/// roles, both at the start of a week and at each service's peak load. Throws `Interrupted`.
 std::vector<SingleFailures> simulate_single_failures(
-    const Prepared& topology, const std::atomic<bool>* interrupted = nullptr);
+    const PreparedTopology& topology, const std::atomic<bool>* interrupted = nullptr);
 
-/// Returns the structure of a service, with the simulated single points of failure.
-Structure structure_of(const Topology& topology, std::size_t service, StructureQuestion question,
-                       const SingleFailures& simulated);
+/// Runs the structural analysis of a service, using the SPOFs in `simulated`.
+StructuralAnalysis structure_with_spofs(const Topology& topology, std::size_t service,
+                                        StructureOptions options, const SingleFailures& simulated);
 
 }  // namespace nines

@@ -5,232 +5,250 @@
 #include <map>
 #include <set>
 
-#include "studies/estimate/effort.hpp"
-#include "topologies/structure/structure.hpp"
+#include "studies/estimate/cpu_time.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostElements = 400;
-constexpr std::size_t kMostForThree = 60;
-constexpr std::size_t kMostCuts = 2000;
-constexpr std::size_t kMostTold = 2;
-/// What comes more often in all runs shows its spread there, whatever law it follows.
-constexpr double kOften = 100.0;
-/// How much too short an interval may be: the standard error of a mean of fifty outages errs by
-/// about so much.
-constexpr double kMuch = 1.2;
-constexpr double kNearlyAll = 0.99;
+constexpr std::size_t kMaxFallibleComponents = 400;
+constexpr std::size_t kMaxComponentsForTriples = 60;
+constexpr std::size_t kMaxSmallCutSets = 2000;
+constexpr std::size_t kMaxCutSetWarnings = 2;
+/// With this many events in all runs, the sample variance is reliable for any distribution.
+constexpr double kWellSampledCount = 100.0;
+/// A confidence interval may be too narrow by this factor without a warning. The standard error of
+/// a mean of 50 outages is itself about that uncertain.
+constexpr double kToleratedWidthRatio = 1.2;
+constexpr double kMinExplainedShare = 0.99;
 
-/// What a failure mode is expected to do in one run.
-struct ModeInRun {
-  std::string name;  ///< "web-1/software"
+/// The expected failures and downtime of one failure mode in one run.
+struct ModeExpectation {
+  std::string name;  ///< such as "web-1/software"
   ModeId id{};
-  double times = 0.0;
-  double down_s = 0.0;     ///< of each, on average
-  double spread_s2 = 0.0;  ///< variance of all its downtime
+  double expected_count = 0.0;
+  double mean_down_s = 0.0;  ///< per failure
+  double variance_s2 = 0.0;  ///< variance of the mode's total downtime in a run
 };
 
-/// How a repair of that mean is shortened by the end of the run, if it begins at any time in it:
-/// the mean of its square, as a share (of an exponential time).
-double left_by_the_end(double repair_s, double run_s) {
-  const double h = run_s / repair_s;
+/// Returns the factor by which the end of the run reduces the mean square of an exponential repair
+/// time that starts at a uniformly random time in the run.
+double horizon_truncation_factor(double repair_s, double horizon_s) {
+  const double h = horizon_s / repair_s;
   return h > 0 ? 1.0 - (2.0 - std::exp(-h) * (2.0 + h)) / h : 0.0;
 }
 
-/// Failures in a run: what the hazard adds up to while the part is young, and its rate in the long
-/// run (Cox, "Renewal Theory", 1962, section 4.2).
-double failures_in(const Law& life, double age_s, double cycle_s, double run_s, Start start) {
-  const double long_run = run_s / cycle_s;
-  if (start == Start::equilibrium) return long_run;
-  const double cv = life.cv();
-  const double left = life.complement(age_s + run_s) / life.complement(age_s);
-  const double early = left > 0 ? -std::log(left) : long_run;
-  return std::min(early, long_run + std::max(0.0, 0.5 * (cv * cv - 1.0)));
+/// Returns the expected number of failures in a run: the cumulative hazard, capped by the long-run
+/// renewal count (Cox, "Renewal Theory", 1962, section 4.2).
+double expected_failures(const Distribution& lifetime, double age_s, double cycle_s,
+                         double horizon_s, StartCondition start) {
+  const double long_run = horizon_s / cycle_s;
+  if (start == StartCondition::equilibrium) return long_run;
+  const double cv = lifetime.cv();
+  const double survival = lifetime.survival(age_s + horizon_s) / lifetime.survival(age_s);
+  const double cumulative_hazard = survival > 0 ? -std::log(survival) : long_run;
+  return std::min(cumulative_hazard, long_run + std::max(0.0, 0.5 * (cv * cv - 1.0)));
 }
 
-std::vector<ModeInRun> modes_of(const System& system, std::size_t number, double run_s,
-                                Start start) {
-  const CompiledComponent& component = system.components[number];
+std::vector<ModeExpectation> mode_expectations(const System& system, std::size_t component_index,
+                                               double horizon_s, StartCondition start) {
+  const CompiledComponent& component = system.components[component_index];
   const Model& model = *system.model;
-  std::vector<ModeInRun> modes;
+  std::vector<ModeExpectation> modes;
   if (component.id == kNone<ComponentId>) return modes;
-  const LawId restart = model.components[index(component.id)].restart;
-  const double restart_s = restart == kNone<LawId> ? 0.0 : model.law(restart).mean();
+  const DistributionId restart = model.components[index(component.id)].restart_time;
+  const double restart_s =
+      restart == kNone<DistributionId> ? 0.0 : model.distribution(restart).mean();
   for (const CompiledMode& compiled : component.modes) {
     const Mode& mode = model.modes[index(compiled.id)];
-    const Law& life = model.law(mode.life);
-    const Law& repair = model.law(mode.repair);
+    const Distribution& lifetime = model.distribution(mode.lifetime);
+    const Distribution& repair = model.distribution(mode.repair_time);
     const double down_s = repair.mean() + restart_s;
-    if (mode.effect != Effect::down || !std::isfinite(life.mean()) || !std::isfinite(down_s) ||
-        !(down_s > 0)) {
+    if (mode.effect != FailureEffect::down || !std::isfinite(lifetime.mean()) ||
+        !std::isfinite(down_s) || !(down_s > 0)) {
       continue;
     }
-    const double cycle_s = life.mean() + down_s;
-    ModeInRun one{mode.name, compiled.id, 0.0, down_s, 0.0};
-    one.times = failures_in(life, mode.age_s, cycle_s, run_s, start);
-    // Of an alternating renewal process in the long run; few lives come as those of Poisson do.
+    const double cycle_s = lifetime.mean() + down_s;
+    ModeExpectation expectation{mode.name, compiled.id, 0.0, down_s, 0.0};
+    expectation.expected_count =
+        expected_failures(lifetime, mode.initial_age_s, cycle_s, horizon_s, start);
+    // Long-run variance of an alternating renewal process; with few failures the count is Poisson.
     const auto square = [](double cv) { return std::isfinite(cv) ? cv * cv : 1.0; };
-    const double regular = square(life.cv());
-    const double counts = regular + (1.0 - regular) * std::exp(-one.times);
-    const double up = life.mean() / cycle_s;
-    one.spread_s2 = one.times * up * up * down_s * down_s * (square(repair.cv()) + counts) *
-                    left_by_the_end(down_s, run_s);
-    modes.push_back(std::move(one));
+    const double lifetime_cv2 = square(lifetime.cv());
+    const double count_dispersion =
+        lifetime_cv2 + (1.0 - lifetime_cv2) * std::exp(-expectation.expected_count);
+    const double up_fraction = lifetime.mean() / cycle_s;
+    expectation.variance_s2 = expectation.expected_count * up_fraction * up_fraction * down_s *
+                              down_s * (square(repair.cv()) + count_dispersion) *
+                              horizon_truncation_factor(down_s, horizon_s);
+    modes.push_back(std::move(expectation));
   }
   return modes;
 }
 
-/// Failures that take a service down while all of them last, in all runs.
-struct Coincidence {
+/// Failure modes that take a service down while they overlap, with expected totals over all runs.
+struct FailureOverlap {
   std::vector<std::string> names;
-  double times = 0.0;
-  double down_s = 0.0;
-  double spread_s2 = 0.0;
-  bool is_rare() const { return times < kOften; }
+  double expected_count = 0.0;
+  double total_down_s = 0.0;
+  double variance_s2 = 0.0;
+  bool is_rare() const { return expected_count < kWellSampledCount; }
 };
 
-/// Of a cut set, by failure mode: a pair of machines whose crashes are short may have long repairs,
-/// too. `awake`: how much more seldom members on standby fail than those that serve.
-std::vector<Coincidence> coincidences(const std::vector<std::vector<ModeInRun>>& parts,
-                                      double awake, double run_s, double runs) {
-  std::vector<Coincidence> all;
-  std::vector<std::size_t> at(parts.size(), 0);
-  if (std::ranges::any_of(parts, [](const auto& part) { return part.empty(); })) {
-    return all;
+/// Returns every combination of one failure mode per component of a cut set. Modes are kept apart
+/// because a machine may have both short crashes and long repairs.
+std::vector<FailureOverlap> enumerate_overlaps(
+    const std::vector<std::vector<ModeExpectation>>& modes_by_component, double dormancy_factor,
+    double horizon_s, double runs) {
+  std::vector<FailureOverlap> overlaps;
+  std::vector<std::size_t> mode_indices(modes_by_component.size(), 0);
+  if (std::ranges::any_of(modes_by_component, [](const auto& modes) { return modes.empty(); })) {
+    return overlaps;
   }
   for (;;) {
-    Coincidence one;
-    double share = awake;  // of the time in which all of them are down
+    FailureOverlap overlap;
+    double share = dormancy_factor;  // fraction of the time in which all the modes are down
     double ends_per_s = 0.0;
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-      const ModeInRun& mode = parts[i][at[i]];
-      one.names.push_back(mode.name);
-      share *= std::min(1.0, mode.times * mode.down_s / run_s);
-      ends_per_s += 1.0 / mode.down_s;
+    for (std::size_t i = 0; i < modes_by_component.size(); ++i) {
+      const ModeExpectation& mode = modes_by_component[i][mode_indices[i]];
+      overlap.names.push_back(mode.name);
+      share *= std::min(1.0, mode.expected_count * mode.mean_down_s / horizon_s);
+      ends_per_s += 1.0 / mode.mean_down_s;
     }
-    one.down_s = share * run_s * runs;
-    one.times = one.down_s * ends_per_s;
-    // What is left of several repairs is about exponential.
-    one.spread_s2 = parts.size() == 1 ? runs * parts[0][at[0]].spread_s2
-                                      : 2.0 * one.times / (ends_per_s * ends_per_s);
-    all.push_back(std::move(one));
+    overlap.total_down_s = share * horizon_s * runs;
+    overlap.expected_count = overlap.total_down_s * ends_per_s;
+    // The time until the first of several repairs ends is roughly exponential.
+    overlap.variance_s2 = modes_by_component.size() == 1
+                              ? runs * modes_by_component[0][mode_indices[0]].variance_s2
+                              : 2.0 * overlap.expected_count / (ends_per_s * ends_per_s);
+    overlaps.push_back(std::move(overlap));
     std::size_t i = 0;
-    while (i < parts.size() && ++at[i] == parts[i].size()) at[i++] = 0;
-    if (i == parts.size()) return all;
+    while (i < modes_by_component.size() && ++mode_indices[i] == modes_by_component[i].size())
+      mode_indices[i++] = 0;
+    if (i == modes_by_component.size()) return overlaps;
   }
 }
 
-double spread_of(const PairSums& sums, double runs) { return sums.xx - sums.x * sums.x / runs; }
+double sum_of_squared_deviations(const PairSums& sums, double runs) {
+  return sums.xx - sums.x * sums.x / runs;
+}
 
-/// The downtime of a service, as its cut sets let expect it and as the runs have had it.
-class Expected {
+/// Predicts the downtime of a service from its cut sets, and compares it with the runs.
+class DowntimePredictor {
  public:
-  Expected(const Topology& topology, const System& system, const Campaign& campaign,
-           const RunsSummary& summary)
+  DowntimePredictor(const Topology& topology, const System& system, const Campaign& campaign,
+                    const RunsSummary& summary)
       : topology_(topology),
         system_(system),
-        start_(campaign.steady_state ? Start::equilibrium : Start::all_new),
+        start_(campaign.steady_state ? StartCondition::equilibrium : StartCondition::all_new),
         runs_(static_cast<double>(summary.runs)),
-        run_s_(summary.observed_s / runs_) {}
+        horizon_s_(summary.observed_s / runs_) {}
 
-  struct Held {
-    std::vector<Coincidence> rare;
-    double missing_s2 = 0.0;  ///< by how much the spread of the runs is too small without them
-    bool explained = false;   ///< nothing else takes the service down
+  struct PredictionGap {
+    std::vector<FailureOverlap> rare_overlaps;
+    double missing_variance_s2 = 0.0;  ///< predicted variance that the runs have not shown
+    bool is_explained = false;         ///< the cut sets account for nearly all observed downtime
   };
-  /// What was seen of a service against its cut sets.
-  Held held(const Structure& structure, const ServiceSummary& seen) const {
-    Held held;
-    std::map<CutSet, PairSums> seen_of;  // by components in order
-    for (const auto& [set, sums] : seen.by_set) {
+  PredictionGap compare_with_runs(const StructuralAnalysis& structure,
+                                  const ServiceSummary& observed) const {
+    PredictionGap gap;
+    std::map<CutSet, PairSums> observed_by_set;  // keys are sorted by component id
+    for (const auto& [set, sums] : observed.downtime_by_cut_set) {
       CutSet components = set;
       std::ranges::sort(components);
-      seen_of[components].merge(sums);
+      observed_by_set[components].merge(sums);
     }
     double explained_s = 0.0;
-    for (const ElementSet& cut : structure.cuts.sets) {
-      std::vector<std::vector<ModeInRun>> parts;
+    for (const ElementSet& cut : structure.cut_sets.sets) {
+      std::vector<std::vector<ModeExpectation>> modes_by_component;
       CutSet components;
       for (const std::uint32_t e : cut) {
         const StructureElement& element = structure.elements[e];
-        parts.push_back(element.struck.empty()
-                            ? modes_of(system_, element.component, run_s_, start_)
-                            : std::vector<ModeInRun>());
+        modes_by_component.push_back(
+            element.struck_members.empty()
+                ? mode_expectations(system_, element.component, horizon_s_, start_)
+                : std::vector<ModeExpectation>());
         components.push_back(static_cast<std::uint32_t>(system_.components[element.component].id));
       }
       std::ranges::sort(components);
-      const PairSums& found = seen_of[components];
+      const PairSums& found = observed_by_set[components];
       explained_s += found.x;
-      double often_s2 = 0.0;
+      double frequent_s2 = 0.0;
       double rare_s2 = 0.0;
-      for (Coincidence& one : coincidences(parts, awake(structure, cut), run_s_, runs_)) {
-        (one.is_rare() ? rare_s2 : often_s2) += one.spread_s2;
-        if (one.is_rare()) held.rare.push_back(std::move(one));
+      for (FailureOverlap& overlap : enumerate_overlaps(
+               modes_by_component, dormancy_factor(structure, cut), horizon_s_, runs_)) {
+        (overlap.is_rare() ? rare_s2 : frequent_s2) += overlap.variance_s2;
+        if (overlap.is_rare()) gap.rare_overlaps.push_back(std::move(overlap));
       }
-      const double seen_s2 = spread_of(found, runs_);
-      if (rare_s2 > 0) held.missing_s2 += std::min(often_s2, seen_s2) + rare_s2 - seen_s2;
+      const double observed_s2 = sum_of_squared_deviations(found, runs_);
+      if (rare_s2 > 0)
+        gap.missing_variance_s2 += std::min(frequent_s2, observed_s2) + rare_s2 - observed_s2;
     }
-    const auto many = seen_of.find({kAnyOfMany});  // which sets, nobody knows
-    if (many != seen_of.end()) held.missing_s2 -= spread_of(many->second, runs_);
-    held.explained = structure.cuts.complete && explained_s >= kNearlyAll * seen.down.x;
-    return held;
+    // Subtract the variance of the outages that could not be attributed to one cut set.
+    const auto unidentified = observed_by_set.find({kOneOfManySets});
+    if (unidentified != observed_by_set.end())
+      gap.missing_variance_s2 -= sum_of_squared_deviations(unidentified->second, runs_);
+    gap.is_explained =
+        structure.cut_sets.is_complete && explained_s >= kMinExplainedShare * observed.downtime.x;
+    return gap;
   }
 
  private:
-  /// Members of a group that are on standby age more slowly: of those that fail one after the other
-  /// each time one serves, and the others wait.
-  double awake(const Structure& structure, const ElementSet& cut) const {
-    double awake = 1.0;
+  /// Returns the factor by which dormancy makes the cut set rarer. At each successive failure one
+  /// member of a group is serving, and the standbys age more slowly.
+  double dormancy_factor(const StructuralAnalysis& structure, const ElementSet& cut) const {
+    double factor = 1.0;
     for (const TopologyGroup& group : topology_.groups) {
       const double dormancy = group.settings.number_or("dormancy", 1.0);
       if (dormancy == 1.0) continue;
       const auto in_cut = std::ranges::count_if(cut, [&](std::uint32_t e) {
-        return std::ranges::find(group.members, Ref{false, structure.elements[e].component}) !=
+        return std::ranges::find(group.members,
+                                 EntityRef{false, structure.elements[e].component}) !=
                group.members.end();
       });
-      for (auto left = static_cast<double>(in_cut); left > 1; --left) {
-        awake *= (1.0 + (left - 1.0) * dormancy) / left;
+      for (auto remaining = static_cast<double>(in_cut); remaining > 1; --remaining) {
+        factor *= (1.0 + (remaining - 1.0) * dormancy) / remaining;
       }
     }
-    return awake;
+    return factor;
   }
 
   const Topology& topology_;
   const System& system_;
-  Start start_;
+  StartCondition start_;
   double runs_;
-  double run_s_;
+  double horizon_s_;
 };
 
-/// Runs that have seen nothing report an upper limit alone, which nobody takes for precise.
-std::size_t count_fallible(const Topology& topology) {
+std::size_t count_fallible_components(const Topology& topology) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      topology.components, [](const TopologyComponent& c) { return !c.failures().empty(); }));
+      topology.components, [](const TopologyComponent& c) { return !c.failure_modes().empty(); }));
 }
 
-/// None: the topology is too large, or the service is a part of another.
-std::optional<Structure> small_structure(const Topology& topology, const CompiledService& service,
-                                         std::size_t fallible) {
-  const auto of = std::ranges::find(topology.services, service.name, &TopologyService::name);
-  if (fallible > kMostElements || service.part_of || of == topology.services.end())
+/// Returns nullopt if the topology is too large, or if `service` is not a top-level service.
+std::optional<StructuralAnalysis> analyse_small_cut_sets(const Topology& topology,
+                                                         const CompiledService& service,
+                                                         std::size_t fallible) {
+  const auto declared = std::ranges::find(topology.services, service.name, &TopologyService::name);
+  if (fallible > kMaxFallibleComponents || service.parent || declared == topology.services.end())
     return std::nullopt;
-  StructureQuestion question;
-  question.order = fallible > kMostForThree ? 2 : 3;
-  question.most_sets = kMostCuts;
-  question.probabilities = false;
-  return structure_of(topology, static_cast<std::size_t>(of - topology.services.begin()), question);
+  StructureOptions options;
+  options.max_cut_order = fallible > kMaxComponentsForTriples ? 2 : 3;
+  options.max_sets = kMaxSmallCutSets;
+  options.compute_probabilities = false;
+  return analyse_structure(topology, static_cast<std::size_t>(declared - topology.services.begin()),
+                           options);
 }
 
 }  // namespace
 
 std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
                                    std::size_t service) {
-  const std::optional<Structure> structure =
-      small_structure(topology, system.services[service], count_fallible(topology));
+  const std::optional<StructuralAnalysis> structure = analyse_small_cut_sets(
+      topology, system.services[service], count_fallible_components(topology));
   if (!structure) return {};
   std::vector<CutSet> cuts;
-  for (const ElementSet& elements : structure->cuts.sets) {
+  for (const ElementSet& elements : structure->cut_sets.sets) {
     std::set<std::uint32_t> cut;
     for (const std::uint32_t e : elements) {
       cut.insert(
@@ -242,48 +260,53 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
   return cuts;
 }
 
-void note_seldom_seen(const Topology& topology, const System& system, const Campaign& campaign,
-                      const RunsSummary& summary, Estimates& estimates) {
+void warn_from_cut_sets(const Topology& topology, const System& system, const Campaign& campaign,
+                        const RunsSummary& summary, Estimates& estimates) {
   if (summary.runs == 0 || !topology.faults.empty()) return;
   const auto runs = static_cast<double>(summary.runs);
-  const std::size_t fallible = count_fallible(topology);
-  if (fallible > kMostElements) return;
-  const Expected expected(topology, system, campaign, summary);
+  const std::size_t fallible = count_fallible_components(topology);
+  if (fallible > kMaxFallibleComponents) return;
+  const DowntimePredictor predictor(topology, system, campaign, summary);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
-    ServiceEstimates& ours = estimates.services[s];
-    if (ours.none_seen || ours.runs_with_copies > 0 || ours.explained || !ours.seldom.empty())
+    ServiceEstimates& service = estimates.services[s];
+    if (service.no_downtime_seen || service.runs_with_branches > 0 || service.all_causes_checked ||
+        !service.warnings.empty())
       continue;
-    const std::optional<Structure> structure =
-        small_structure(topology, system.services[s], fallible);
+    const std::optional<StructuralAnalysis> structure =
+        analyse_small_cut_sets(topology, system.services[s], fallible);
     if (!structure) continue;
-    const ServiceSummary& seen = summary.services[s];
-    Expected::Held held = expected.held(*structure, seen);
-    ours.explained = held.explained;
-    const double spread_s2 = spread_of(seen.down, runs);
-    if (!(held.missing_s2 > 0)) continue;
-    // The interval allows for another outage where most runs have none: it may reach far enough.
-    const Estimate& u = ours.unavailability;
-    const double reaches_s = (u.high - u.value) * summary.observed_s;
-    const double error_s = std::sqrt(spread_s2 + held.missing_s2);
-    if (t_quantile_upper(campaign.confidence, runs) * error_s < kMuch * reaches_s) continue;
-    std::ranges::stable_sort(
-        held.rare, [](const auto& a, const auto& b) { return a.spread_s2 > b.spread_s2; });
-    for (std::size_t i = 0; i < std::min(held.rare.size(), kMostTold); ++i) {
-      const Coincidence& one = held.rare[i];
-      if (one.spread_s2 < 0.1 * (spread_s2 + held.missing_s2)) break;
-      ours.seldom.push_back(
-          {one.names, summary.observed_s / one.times, one.down_s / (one.down_s + seen.down.x)});
+    const ServiceSummary& observed = summary.services[s];
+    DowntimePredictor::PredictionGap gap = predictor.compare_with_runs(*structure, observed);
+    service.all_causes_checked = gap.is_explained;
+    const double variance_s2 = sum_of_squared_deviations(observed.downtime, runs);
+    if (!(gap.missing_variance_s2 > 0)) continue;
+    // If most runs have no outage, the interval allows for one more and may be wide enough already.
+    const Estimate& u = service.unavailability;
+    const double upper_margin_s = (u.high - u.value) * summary.observed_s;
+    const double error_s = std::sqrt(variance_s2 + gap.missing_variance_s2);
+    if (t_critical_value(campaign.confidence, runs) * error_s <
+        kToleratedWidthRatio * upper_margin_s)
+      continue;
+    std::ranges::stable_sort(gap.rare_overlaps, [](const auto& a, const auto& b) {
+      return a.variance_s2 > b.variance_s2;
+    });
+    for (std::size_t i = 0; i < std::min(gap.rare_overlaps.size(), kMaxCutSetWarnings); ++i) {
+      const FailureOverlap& overlap = gap.rare_overlaps[i];
+      if (overlap.variance_s2 < 0.1 * (variance_s2 + gap.missing_variance_s2)) break;
+      service.warnings.push_back(
+          {overlap.names, summary.observed_s / overlap.expected_count,
+           overlap.total_down_s / (overlap.total_down_s + observed.downtime.x)});
     }
   }
 }
 
-double runs_past_doubt(const Topology& topology, const System& system, const Campaign& campaign,
-                       const RunsSummary& summary) {
+double runs_to_clear_warnings(const Topology& topology, const System& system,
+                              const Campaign& campaign, const RunsSummary& summary) {
   Estimates estimates = estimate(system, campaign, summary, Detail::means);
-  note_seldom_seen(topology, system, campaign, summary, estimates);
+  warn_from_cut_sets(topology, system, campaign, summary, estimates);
   double runs = 0.0;
   for (const ServiceEstimates& s : estimates.services) {
-    runs = std::max(runs, runs_past_doubt(s, campaign.horizon_s));
+    runs = std::max(runs, runs_to_clear_warnings(s, campaign.horizon_s));
   }
   return runs;
 }

@@ -1,5 +1,5 @@
-// What the runs have hardly met: failures, alone or together, that are rarer than the runs are
-// long, and so heavy that the figure hangs on them.
+// Detects undersampled causes: failures, alone or overlapping, that the runs have rarely or never
+// seen, but that are severe enough to dominate the downtime.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
@@ -7,22 +7,21 @@
 
 namespace nines {
 
-/// The minimal cut sets of a service that are found within milliseconds, each in the order of its
-/// components: of up to three parts, in large topologies of two, or none.
+/// Returns the minimal cut sets of a service that can be found in milliseconds, each sorted by
+/// component id. They have up to 3 components; up to 2 in a large topology; none in a huge one.
 std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
                                    std::size_t service);
 
-/// Compares the downtime of each service with what its minimal cut sets predict, unless rare-event
-/// sampling has checked it. Failures that all runs together expect only a few times, and that are
-/// short of their share, make the interval too narrow: they are added to
-/// `ServiceEstimates::seldom`. Takes milliseconds; in large topologies it looks only at single
-/// failures and pairs, or nothing.
-void note_seldom_seen(const Topology& topology, const System& system, const Campaign& campaign,
-                      const RunsSummary& summary, Estimates& estimates);
+/// Compares the downtime of each service with the prediction of its `small_cut_sets`, unless
+/// rare-event sampling has checked it. Adds to `ServiceEstimates::warnings` the failures that are
+/// expected only a few times in all runs and whose missing variance makes the confidence interval
+/// too narrow. Takes milliseconds.
+void warn_from_cut_sets(const Topology& topology, const System& system, const Campaign& campaign,
+                        const RunsSummary& summary, Estimates& estimates);
 
-/// About how many runs it takes until no service has an interval that is too narrow; 0: none has
-/// one now.
-double runs_past_doubt(const Topology& topology, const System& system, const Campaign& campaign,
-                       const RunsSummary& summary);
+/// Returns roughly how many runs are needed until no service has a confidence interval that is too
+/// narrow; 0 if none has now.
+double runs_to_clear_warnings(const Topology& topology, const System& system,
+                              const Campaign& campaign, const RunsSummary& summary);
 
 }  // namespace nines

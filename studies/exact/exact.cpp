@@ -6,235 +6,246 @@
 
 #include <fmt/format.h>
 
-#include "engine/solve/levels.hpp"
+#include "engine/solve/fluid_levels.hpp"
 
-#include "studies/exact/parts.hpp"
+#include "studies/exact/internal.hpp"
 
 namespace nines {
 
-ExploreOptions explore_options(const ExactQuestion& question, const std::string* part) {
+ExploreOptions make_explore_options(const ExactRequest& request,
+                                    const std::string* progress_suffix) {
   ExploreOptions options;
-  options.most_states = question.most_states;
-  options.phases = question.phases;
-  options.interchangeable = question.interchangeable;
-  options.interrupted = question.interrupted;
-  options.progress = [&question, part](std::size_t found, std::size_t explored) {
-    if (!question.progress) return;
-    question.progress(fmt::format("{} states explored, {} more found{}", explored, found - explored,
-                                  part == nullptr ? "" : *part),
-                      std::nullopt);
+  options.max_states = request.max_states;
+  options.max_phases = request.max_phases;
+  options.interchangeable_sets = request.interchangeable_sets;
+  options.interrupted = request.interrupted;
+  options.on_progress = [&request, progress_suffix](std::size_t found, std::size_t explored) {
+    if (!request.on_progress) return;
+    request.on_progress(
+        fmt::format("{} states explored, {} more found{}", explored, found - explored,
+                    progress_suffix == nullptr ? "" : *progress_suffix),
+        std::nullopt);
   };
   return options;
 }
 
-void LoadSums::add(const ServiceNumbers& now, double share, bool with_responses) {
-  offered_ += share * now.offered_per_s;
-  load_.stale_per_s += share * now.stale_per_s;
-  const double missing = now.offered_per_s - now.served_per_s;
-  if (missing > 0) {
-    load_.failed_per_s += share * missing;
-    if (now.available > 0) load_.degraded += share;
+void LoadAccumulator::add(const ServiceNumbers& numbers, double probability, bool with_responses) {
+  offered_per_s_ += probability * numbers.offered_per_s;
+  sums_.stale_reads_per_s += probability * numbers.stale_per_s;
+  const double unserved_per_s = numbers.offered_per_s - numbers.served_per_s;
+  if (unserved_per_s > 0) {
+    sums_.failed_requests_per_s += probability * unserved_per_s;
+    if (numbers.available > 0) sums_.degraded_fraction += probability;
   }
-  if (std::isinf(now.response_s)) {
-    load_.saturated += share;
-  } else if (with_responses && now.served_per_s > 0) {
-    served_ += share * now.served_per_s;
-    waited_s_ += share * now.served_per_s * now.response_s;
+  if (std::isinf(numbers.response_s)) {
+    sums_.saturated_fraction += probability;
+  } else if (with_responses && numbers.served_per_s > 0) {
+    timed_requests_per_s_ += probability * numbers.served_per_s;
+    weighted_response_time_ += probability * numbers.served_per_s * numbers.response_s;
   }
 }
 
-ExactService::Load LoadSums::load() const {
-  ExactService::Load load = load_;
-  load.unserved = offered_ > 0 ? load.failed_per_s / offered_ : 0.0;
-  if (served_ > 0) load.response_s = waited_s_ / served_;
-  return load;
+ExactService::LoadMetrics LoadAccumulator::metrics() const {
+  ExactService::LoadMetrics result = sums_;
+  result.unserved_fraction =
+      offered_per_s_ > 0 ? result.failed_requests_per_s / offered_per_s_ : 0.0;
+  if (timed_requests_per_s_ > 0)
+    result.mean_response_s = weighted_response_time_ / timed_requests_per_s_;
+  return result;
 }
 
-ExactGroup failovers_of(const CompiledGroup& group,
-                        const std::function<double(MeasureId)>& earned_per_s, double split) {
-  const CompiledGroup::Failovers& failovers = group.failovers;
-  const auto earned = [&](MeasureId measure) {
-    return measure == kNone<MeasureId> ? 0.0 : earned_per_s(measure);
+ExactGroup make_exact_group(const CompiledGroup& group,
+                            const std::function<double(MeasureId)>& reward_rate,
+                            double split_brain_fraction) {
+  const CompiledGroup::FailoverMeasures& failovers = group.failovers;
+  const auto rate_of = [&](MeasureId measure) {
+    return measure == kNone<MeasureId> ? 0.0 : reward_rate(measure);
   };
   ExactGroup out;
   out.name = group.name;
-  out.takes_over = failovers.begun != kNone<MeasureId>;
-  out.begun_per_s = earned(failovers.begun);
-  out.failed_per_s = earned(failovers.failed);
-  out.unfounded_per_s = earned(failovers.unfounded);
-  out.returned_per_s = earned(failovers.returned);
-  out.split = split;
-  for (const auto& [measure, id] : group.counted) {
-    out.figures.push_back({measure, exactly(earned(id) * kYear_s), {}});
+  out.has_failover = failovers.started != kNone<MeasureId>;
+  out.failovers_per_s = rate_of(failovers.started);
+  out.failed_failovers_per_s = rate_of(failovers.failed);
+  out.false_alarms_per_s = rate_of(failovers.false_alarms);
+  out.failbacks_per_s = rate_of(failovers.failbacks);
+  out.split_brain_fraction = split_brain_fraction;
+  for (const auto& [measure, id] : group.extra_measures) {
+    out.metrics.push_back({measure, exact_estimate(rate_of(id) * kYear_s), {}});
   }
-  if (group.copies) {
-    out.endless = group.copies->endless && group.copies->counted();
-    if (group.copies->counted() && !out.endless) {
-      out.lost_writes_per_s = earned(group.copies->lost);
+  if (group.replication) {
+    out.has_unbounded_loss = group.replication->unbounded_loss && group.replication->has_workload();
+    if (group.replication->has_workload() && !out.has_unbounded_loss) {
+      out.lost_writes_per_s = rate_of(group.replication->lost_writes);
     }
-    if (group.copies->data_losses != kNone<MeasureId>) {
-      out.data_losses_per_s = earned(group.copies->data_losses);
+    if (group.replication->data_losses != kNone<MeasureId>) {
+      out.data_losses_per_s = rate_of(group.replication->data_losses);
     }
   }
   return out;
 }
 
-void count_sessions(const CompiledSessions& sessions, double lost_per_s, double open,
-                    ExactService& out) {
+void set_session_metrics(const CompiledSessions& sessions, double lost_per_s, double open_fraction,
+                         ExactService& out) {
   out.lost_sessions_per_s = lost_per_s;
-  const double begun = sessions.begin_per_s * open;
-  if (begun > 0) out.session_lost = lost_per_s / begun;
+  const double started_per_s = sessions.starts_per_s * open_fraction;
+  if (started_per_s > 0) out.session_loss_probability = lost_per_s / started_per_s;
 }
 
-std::vector<double> earnings(const Model& model, const Explored& explored,
-                             const Vector& probability) {
-  std::vector<double> earned(model.measures.size(), 0.0);
+std::vector<double> compute_reward_rates(const Model& model, const StateSpace& space,
+                                         const Vector& probability) {
+  std::vector<double> rewards_per_s(model.measure_names.size(), 0.0);
   std::map<std::uint32_t, Vector> levels;
-  std::vector<Vector> means = mean_levels(explored.chain, probability, explored.fluids);
+  std::vector<Vector> means = solve_mean_levels(space.chain, probability, space.fluids);
   for (std::size_t f = 0; f < means.size(); ++f) {
-    levels[static_cast<std::uint32_t>(explored.fluids[f].fluid)] = std::move(means[f]);
+    levels[static_cast<std::uint32_t>(space.fluids[f].fluid)] = std::move(means[f]);
   }
-  for (const Explored::Earning& earning : explored.earnings) {
-    const double weight = earning.fluid == kNone<FluidId>
-                              ? probability[earning.state]
-                              : levels.at(static_cast<std::uint32_t>(earning.fluid))[earning.state];
-    earned[index(earning.measure)] += weight * earning.per_s;
+  for (const StateSpace::RewardRate& reward : space.reward_rates) {
+    const double weight = reward.fluid == kNone<FluidId>
+                              ? probability[reward.state]
+                              : levels.at(static_cast<std::uint32_t>(reward.fluid))[reward.state];
+    rewards_per_s[index(reward.measure)] += weight * reward.amount_per_s;
   }
-  return earned;
+  return rewards_per_s;
 }
 
 namespace {
 
-/// One chain for all, if it has no more than so many states.
-std::optional<Exact> whole_within(const System& system, ExactQuestion question, std::size_t most) {
-  question.most_states = std::min(question.most_states, most);
+/// Solves the system as one CTMC, or returns nullopt if that has more than `state_limit` states.
+std::optional<ExactSolution> try_single_chain(const System& system, ExactRequest request,
+                                              std::size_t state_limit) {
+  request.max_states = std::min(request.max_states, state_limit);
   try {
-    return solve_whole(system, question);
+    return solve_single_chain(system, request);
   } catch (const TooManyStates&) {
     return std::nullopt;
   }
 }
 
-/// How many states all parts have together, where what is alike is not told apart: of n parts that
-/// are alike, each in one of s states, it matters how many are in which.
-double states_together(const System& system, const ExactQuestion& question,
-                       const std::vector<SolvedModule>& modules) {
+/// Returns the number of states of the product of all modules, after lumping. For n interchangeable
+/// modules of s states each, only the number of modules in each state counts.
+double count_product_states(const System& system, const ExactRequest& request,
+                            const std::vector<SolvedModule>& modules) {
   std::vector<std::size_t> module_of(system.model->components.size(), modules.size());
   for (std::size_t m = 0; m < modules.size(); ++m) {
     for (const ComponentId c : modules[m].components) module_of[index(c)] = m;
   }
   std::vector<bool> counted(modules.size(), false);
   double states = 1.0;
-  for (const Interchangeable& set : question.interchangeable) {
-    std::vector<std::size_t> parts;
-    for (const Interchangeable::Row& row : set.rows) {
-      if (row.components.empty()) continue;
-      const std::size_t part = module_of[index(row.components.front())];
-      const bool own = part < modules.size() && !counted[part] &&
-                       modules[part].components.size() == row.components.size();
-      if (own) parts.push_back(part);
+  for (const InterchangeableSet& set : request.interchangeable_sets) {
+    std::vector<std::size_t> unit_modules;
+    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+      if (unit.components.empty()) continue;
+      const std::size_t module_index = module_of[index(unit.components.front())];
+      const bool is_own_module = module_index < modules.size() && !counted[module_index] &&
+                                 modules[module_index].components.size() == unit.components.size();
+      if (is_own_module) unit_modules.push_back(module_index);
     }
-    if (parts.size() != set.rows.size()) continue;  // they share a part, which is lumped already
-    const auto s = static_cast<double>(modules[parts.front()].states);
-    for (std::size_t k = 0; k < parts.size(); ++k) {  // C(n + s - 1, n)
-      counted[parts[k]] = true;
+    // Skip units that share a module: its state count is already lumped.
+    if (unit_modules.size() != set.units.size()) continue;
+    const auto s = static_cast<double>(modules[unit_modules.front()].state_count);
+    for (std::size_t k = 0; k < unit_modules.size(); ++k) {  // C(n + s - 1, n)
+      counted[unit_modules[k]] = true;
       states *= (s + static_cast<double>(k)) / static_cast<double>(k + 1);
     }
   }
   for (std::size_t m = 0; m < modules.size(); ++m) {
-    if (!counted[m]) states *= static_cast<double>(modules[m].states);
+    if (!counted[m]) states *= static_cast<double>(modules[m].state_count);
   }
   return states;
 }
 
-Exact solve_as_asked(const System& system, const ExactQuestion& question) {
-  std::vector<NotMarkovian::Reason> reasons = laws_with_memory(*system.model);
-  // Phases stand for a law; what has no law is left.
-  if (question.phases > 0) std::erase_if(reasons, [](const auto& r) { return !r.law.empty(); });
+ExactSolution solve_once(const System& system, const ExactRequest& request) {
+  std::vector<NotMarkovian::Reason> reasons = find_non_markovian(*system.model);
+  // Phase-type fitting resolves the reasons that name a distribution; the others remain.
+  if (request.max_phases > 0)
+    std::erase_if(reasons, [](const auto& r) { return !r.distribution.empty(); });
   if (!reasons.empty()) throw NotMarkovian(std::move(reasons));
-  std::optional<Exact> exact;
-  const bool lumped = !question.interchangeable.empty();
-  std::size_t parts = Modules(*system.model).list().size();
-  if (parts != 1) {
-    const std::vector<SolvedModule> modules = solve_modules(system, question);
-    parts = modules.size();
-    const std::size_t most = std::min(question.most_states_of_whole, question.most_states);
-    if (parts != 1) {
-      const double states = states_together(system, question, modules);
-      if (parts > 0 && states <= static_cast<double>(most)) {
-        exact = whole_within(system, question, most);
+  std::optional<ExactSolution> solution;
+  const bool is_lumped = !request.interchangeable_sets.empty();
+  std::size_t module_count = ModulePartition(*system.model).active_modules().size();
+  if (module_count != 1) {
+    const std::vector<SolvedModule> modules = solve_modules(system, request);
+    module_count = modules.size();
+    const std::size_t state_limit = std::min(request.max_single_chain_states, request.max_states);
+    if (module_count != 1) {
+      const double states = count_product_states(system, request, modules);
+      if (module_count > 0 && states <= static_cast<double>(state_limit)) {
+        solution = try_single_chain(system, request, state_limit);
       }
-      if (!exact) exact = put_together(system, question, modules);
+      if (!solution) solution = combine_modules(system, request, modules);
     }
   }
-  if (!exact) exact = solve_whole(system, question);
-  exact->modules = parts;
-  exact->phases = question.phases;
-  if (lumped) {
-    exact->lumped = true;
-    for (ExactService& service : exact->services) {
-      service.by_set.clear();
-      for (FigureEstimate& figure : service.figures) figure.parts.clear();
+  if (!solution) solution = solve_single_chain(system, request);
+  solution->module_count = module_count;
+  solution->max_phases = request.max_phases;
+  if (is_lumped) {
+    solution->is_lumped = true;
+    for (ExactService& service : solution->services) {
+      service.downtime_by_cut_set.clear();
+      for (MeasureEstimate& metric : service.metrics) metric.by_component.clear();
     }
-    if (exact->whole) {
-      exact->left_out.push_back(
+    if (solution->is_single_chain) {
+      solution->omissions.push_back(
           "what took it down, by set: components that are alike are not told apart");
     }
   }
-  return std::move(*exact);
+  return std::move(*solution);
 }
 
-/// What turns out not to be interchangeable is told apart.
-Exact solve_joined(const System& system, ExactQuestion question) {
+/// Solves with lumping, and retries without any set that turns out not to be symmetric.
+ExactSolution solve_with_lumping(const System& system, ExactRequest request) {
   for (;;) {
     try {
-      return solve_as_asked(system, question);
-    } catch (const NotInterchangeable& not_alike) {
-      question.interchangeable.erase(question.interchangeable.begin() +
-                                     static_cast<std::ptrdiff_t>(not_alike.set));
+      return solve_once(system, request);
+    } catch (const NotInterchangeable& error) {
+      request.interchangeable_sets.erase(request.interchangeable_sets.begin() +
+                                         static_cast<std::ptrdiff_t>(error.set_index));
     }
   }
 }
 
 }  // namespace
 
-Exact solve(const System& system, const ExactQuestion& question) {
-  if (question.interchangeable.empty() || !question.apart_if_small) {
-    return solve_joined(system, question);
+ExactSolution solve_exact(const System& system, const ExactRequest& request) {
+  if (request.interchangeable_sets.empty() || !request.avoid_lumping_if_small) {
+    return solve_with_lumping(system, request);
   }
-  // What happens until a time is the dearest thing to ask of many states.
-  const bool ahead = !question.at_s.empty() || question.horizon_s;
-  ExactQuestion apart = question;
-  apart.interchangeable.clear();
-  apart.most_states = std::min<std::size_t>(question.most_states, ahead ? 20'000 : 300'000);
-  std::optional<Exact> in_parts;
+  // Transient analysis costs the most per state, so it gets a lower limit.
+  const bool needs_transient = !request.time_points_s.empty() || request.horizon_s;
+  ExactRequest unlumped = request;
+  unlumped.interchangeable_sets.clear();
+  unlumped.max_states =
+      std::min<std::size_t>(request.max_states, needs_transient ? 20'000 : 300'000);
+  std::optional<ExactSolution> unlumped_solution;
   try {
-    Exact exact = solve_as_asked(system, apart);
-    const auto answers = [&](const ExactService& s) {
-      return s.unavailable_at.size() == question.at_s.size() &&
-             s.horizon.has_value() == question.horizon_s.has_value();
+    ExactSolution solution = solve_once(system, unlumped);
+    const auto is_complete = [&](const ExactService& s) {
+      return s.point_unavailability.size() == request.time_points_s.size() &&
+             s.horizon.has_value() == request.horizon_s.has_value();
     };
-    if (exact.whole && std::all_of(exact.services.begin(), exact.services.end(), answers)) {
-      return exact;
+    if (solution.is_single_chain &&
+        std::all_of(solution.services.begin(), solution.services.end(), is_complete)) {
+      return solution;
     }
-    if (exact.stopped) return exact;
-    in_parts = std::move(exact);
-    if (question.long_run_known) question.long_run_known();
+    if (solution.was_interrupted) return solution;
+    unlumped_solution = std::move(solution);
+    if (request.on_steady_state) request.on_steady_state();
   } catch (const TooManyStates&) {
   } catch (const TooManyCombinations&) {
   }
   try {
-    Exact exact = solve_joined(system, question);
-    return exact.whole || !in_parts ? std::move(exact) : std::move(*in_parts);
+    ExactSolution solution = solve_with_lumping(system, request);
+    return solution.is_single_chain || !unlumped_solution ? std::move(solution)
+                                                          : std::move(*unlumped_solution);
   } catch (const TooManyStates&) {
-    if (!in_parts) throw;
+    if (!unlumped_solution) throw;
   } catch (const TooManyCombinations&) {
-    if (!in_parts) throw;
+    if (!unlumped_solution) throw;
   } catch (const Interrupted&) {
-    if (!in_parts) throw;
-    in_parts->stopped = true;
+    if (!unlumped_solution) throw;
+    unlumped_solution->was_interrupted = true;
   }
-  return std::move(*in_parts);
+  return std::move(*unlumped_solution);
 }
 
 }  // namespace nines

@@ -1,4 +1,6 @@
-// The exact answers of a system: its Markov chain, solved.
+// Computes exact availability metrics of a system from its CTMC. Start at `solve_exact`.
+// one_chain.cpp solves the system as a single chain; modules.cpp solves independent modules
+// separately and combines them, which scales further but gives fewer metrics.
 #pragma once
 
 #include <atomic>
@@ -12,95 +14,100 @@
 
 namespace nines {
 
-struct ExactQuestion {
-  std::size_t most_states = 5'000'000;  ///< of one chain
-  /// Independent parts are joined into one chain, of which more can be asked, up to so many states.
-  std::size_t most_states_of_whole = 200'000;
-  int phases = 0;  ///< for laws that have a memory; 0 refuses them
-  /// What need not be told apart; none: everything is. Where it is not, blame by set is left out.
-  std::vector<Interchangeable> interchangeable = {};
-  /// Tells it apart all the same where that is a small matter.
-  bool apart_if_small = false;
-  std::optional<double> horizon_s;  ///< what happens from the start until then, too
-  std::optional<double> availability_objective = {};  ///< with which probability over the horizon
-  std::vector<double> at_s;                           ///< availability at these times
-  /// Told what is being done, and how far it is: a share, or nothing.
-  std::function<void(const std::string& what, std::optional<double> share)> progress = {};
+struct ExactRequest {
+  std::size_t max_states = 5'000'000;  ///< limit for each chain
+  /// Independent modules are solved as one chain, which gives more metrics, up to this many states.
+  std::size_t max_single_chain_states = 200'000;
+  int max_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting
+  /// Symmetric units to lump; empty: no lumping. Lumping omits the downtime by cut set.
+  std::vector<InterchangeableSet> interchangeable_sets = {};
+  /// Try without lumping first, and use that result if the chain is small.
+  bool avoid_lumping_if_small = false;
+  std::optional<double> horizon_s;  ///< if set, also compute metrics from time 0 to this time
+  /// If set, also compute the probability of meeting this availability over the horizon.
+  std::optional<double> availability_objective = {};
+  std::vector<double> time_points_s;  ///< times at which to compute unavailability
+  /// Called with the current stage and, if known, the fraction of it that is done.
+  std::function<void(const std::string& stage, std::optional<double> fraction_done)> on_progress =
+      {};
   const std::atomic<bool>* interrupted = nullptr;
-  /// Called as soon as the long run is known: a solution that is stopped from then on tells it.
-  std::function<void()> long_run_known = {};
+  /// Called once the steady state is solved. A later interruption still returns a partial solution.
+  std::function<void()> on_steady_state = {};
 };
 
-/// What the chain says of a service. Rates and shares are of the long run.
+/// The exact metrics of one service. Rates and fractions are steady-state values.
 struct ExactService {
   std::string name;
-  std::optional<std::size_t> part_of;
+  std::optional<std::size_t> parent_service;
   double unavailability = 0.0;
   double outages_per_s = 0.0;
-  std::optional<double> first_outage_s;  ///< mean; infinite if there may be none
-  std::vector<double> unavailable_at;    ///< by ExactQuestion::at_s
-  struct Horizon {                       ///< from the start to the horizon
+  std::optional<double> mean_time_to_outage_s;  ///< infinite if an outage may never occur
+  std::vector<double> point_unavailability;     ///< at each of `ExactRequest::time_points_s`
+  struct HorizonMetrics {                       ///< metrics from time 0 to the horizon
     double unavailability = 0.0;
-    double outages = 0.0;
-    double some_outage = 0.0;             ///< probability
-    double no_outage = 0.0;               ///< probability, with all its digits
-    std::vector<double> outages_law;      ///< P(so many outages), from 0; empty: out of reach
-    std::optional<double> objective_met;  ///< probability, where it was asked and is in reach
+    double expected_outages = 0.0;
+    double outage_probability = 0.0;     ///< P(at least one outage)
+    double no_outage_probability = 0.0;  ///< computed separately, to stay accurate when tiny
+    /// P(n outages), n = 0..20; empty if not computed.
+    std::vector<double> outage_count_distribution;
+    /// P(the availability objective is met), if computed.
+    std::optional<double> objective_probability;
   };
-  std::optional<Horizon> horizon;
-  struct Load {
-    double degraded = 0.0;  ///< share of time
-    double unserved = 0.0;  ///< share of requests
-    double stale_per_s = 0.0;
-    double failed_per_s = 0.0;
-    double saturated = 0.0;            ///< share of time
-    std::optional<double> response_s;  ///< mean
+  std::optional<HorizonMetrics> horizon;
+  struct LoadMetrics {
+    double degraded_fraction = 0.0;  ///< fraction of time available but failing some requests
+    double unserved_fraction = 0.0;  ///< fraction of offered requests
+    double stale_reads_per_s = 0.0;
+    double failed_requests_per_s = 0.0;
+    double saturated_fraction = 0.0;  ///< fraction of time with a saturated queue
+    std::optional<double> mean_response_s;
   };
-  std::optional<Load> load;
+  std::optional<LoadMetrics> load;
   std::optional<double> lost_sessions_per_s;
-  std::optional<double> session_lost;  ///< probability
-  struct Share {
+  std::optional<double> session_loss_probability;
+  struct CutSetShare {
     std::vector<std::string> names;
-    double of_downtime = 0.0;
+    double downtime_fraction = 0.0;
   };
-  std::vector<FigureEstimate> figures;  ///< exact: their bounds are their values
-  std::vector<Share> by_set;            ///< largest first; none where it was not asked of the whole
+  std::vector<MeasureEstimate> metrics;  ///< exact, so both bounds equal the value
+  /// Largest first. Empty unless the system was solved as a single chain without lumping.
+  std::vector<CutSetShare> downtime_by_cut_set;
 
   double mean_outage_s() const { return unavailability / outages_per_s; }
-  double mean_up_s() const { return (1.0 - unavailability) / outages_per_s; }
+  double mean_uptime_s() const { return (1.0 - unavailability) / outages_per_s; }
 };
 
 struct ExactGroup {
   std::string name;
-  bool takes_over = false;
-  bool endless = false;  ///< its lost writes are left out: they grow with the time looked at
-  double begun_per_s = 0.0;
-  double failed_per_s = 0.0;
-  double unfounded_per_s = 0.0;
-  double returned_per_s = 0.0;
-  double split = 0.0;                       ///< share of time
-  std::optional<double> lost_writes_per_s;  ///< acknowledged ones; where they have a workload
+  bool has_failover = false;
+  bool has_unbounded_loss = false;  ///< lost writes grow with elapsed time, so no rate is given
+  double failovers_per_s = 0.0;
+  double failed_failovers_per_s = 0.0;
+  double false_alarms_per_s = 0.0;
+  double failbacks_per_s = 0.0;
+  double split_brain_fraction = 0.0;
+  std::optional<double> lost_writes_per_s;  ///< acknowledged writes; set only with a write workload
   std::optional<double> data_losses_per_s;
-  std::vector<FigureEstimate> figures;
+  std::vector<MeasureEstimate> metrics;
 };
 
-struct Exact {
-  std::size_t states = 0;  ///< of all chains together
-  std::size_t transitions = 0;
-  std::size_t modules = 0;  ///< independent parts
-  bool whole = false;       ///< one chain for all
-  bool lumped = false;      ///< what is interchangeable is not told apart
+struct ExactSolution {
+  std::size_t state_count = 0;  ///< summed over all chains
+  std::size_t transition_count = 0;
+  std::size_t module_count = 0;  ///< number of independent modules
+  bool is_single_chain = false;  ///< the whole system was solved as one CTMC
+  bool is_lumped = false;        ///< states that differ only by symmetry were merged
   std::string method;
-  double residual = 0.0;  ///< of the probabilities of down states, relative
-  int phases = 0;
-  bool stopped = false;               ///< before all was known that was asked for
-  std::vector<std::string> left_out;  ///< what could not be had, and why
+  double residual = 0.0;  ///< relative residual of the steady-state solution
+  int max_phases = 0;
+  bool was_interrupted = false;        ///< stopped before all requested metrics were computed
+  std::vector<std::string> omissions;  ///< messages on which metrics are missing, and why
   std::vector<ExactService> services;
   std::vector<ExactGroup> groups;
 };
 
-/// Throws NotMarkovian, TooManyStates, EndlessLoop; and Interrupted if it is stopped before the
-/// long run of any service is known.
-Exact solve(const System& system, const ExactQuestion& question);
+/// Solves `system`. Throws `NotMarkovian`, `TooManyStates`, `TooManyCombinations` or `EndlessLoop`,
+/// and `Interrupted` if it is stopped before the steady state of any service is known.
+ExactSolution solve_exact(const System& system, const ExactRequest& request);
 
 }  // namespace nines

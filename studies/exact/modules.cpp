@@ -5,15 +5,15 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
-#include "engine/solve/steady.hpp"
+#include "engine/solve/steady_state.hpp"
 #include "engine/solve/transient.hpp"
-#include "studies/exact/parts.hpp"
+#include "studies/exact/internal.hpp"
 
 namespace nines {
 namespace {
 
-/// The leaves from which anything that is asked follows.
-std::vector<SignalId> leaves_that_matter(const System& system) {
+/// Returns the leaf signals on which any reported metric depends.
+std::vector<SignalId> find_relevant_leaves(const System& system) {
   const Model& model = *system.model;
   std::vector<std::uint8_t> marked(model.signals.size(), 0);
   const auto mark = [&](SignalId signal) {
@@ -22,12 +22,12 @@ std::vector<SignalId> leaves_that_matter(const System& system) {
   };
   for (const CompiledService& service : system.services) {
     mark(service.available);
-    if (service.with_load) {
+    if (service.has_load) {
       for (const SignalId input : model.evaluations[index(service.evaluation)].inputs) mark(input);
     }
-    if (service.sessions) mark(service.sessions->open);
+    if (service.sessions) mark(service.sessions->can_start);
   }
-  for (const CompiledGroup& group : system.groups) mark(group.failovers.split);
+  for (const CompiledGroup& group : system.groups) mark(group.failovers.no_split_brain);
   std::vector<SignalId> leaves;
   for (std::uint32_t i = 0; i < marked.size(); ++i) {
     if (marked[i] != 0) leaves.push_back(SignalId(i));
@@ -35,210 +35,227 @@ std::vector<SignalId> leaves_that_matter(const System& system) {
   return leaves;
 }
 
-/// Notes what the leaves of a module say, state by state.
-class Patterns final : public StateVisitor {
+/// Records the values of a module's leaves in each explored state.
+class PatternRecorder final : public StateVisitor {
  public:
-  explicit Patterns(std::vector<SignalId> leaves) : leaves_(std::move(leaves)) {}
+  explicit PatternRecorder(std::vector<SignalId> leaves) : leaves_(std::move(leaves)) {}
 
-  void visit(StateId, const Reading& reading,
+  void visit(StateId, const StateView& view,
              const std::function<std::span<const double>(EvaluationId)>&) override {
     std::string values;
-    for (const SignalId leaf : leaves_) values.push_back(reading.value(leaf) ? 1 : 0);
-    const auto [it, fresh] = number_.emplace(values, static_cast<std::uint32_t>(number_.size()));
-    if (fresh) patterns_.emplace_back(values.begin(), values.end());
-    of_state_.push_back(it->second);
+    for (const SignalId leaf : leaves_) values.push_back(view.value(leaf) ? 1 : 0);
+    const auto [it, inserted] =
+        index_by_values_.emplace(values, static_cast<std::uint32_t>(index_by_values_.size()));
+    if (inserted) patterns_.emplace_back(values.begin(), values.end());
+    pattern_of_state_.push_back(it->second);
   }
 
-  /// With the probabilities of the states; turns only where rates are given.
-  Aspect aspect(const Vector& probability, const Rates* rates) const {
-    Aspect aspect;
-    aspect.leaves = leaves_;
+  /// Sums state probabilities by pattern. If `rates` is not null, also sums transition frequencies.
+  ModuleMarginal make_marginal(const Vector& probability, const RateMatrix* rates) const {
+    ModuleMarginal marginal;
+    marginal.leaves = leaves_;
     for (const std::vector<std::uint8_t>& values : patterns_) {
-      aspect.patterns.push_back({values, 0.0});
+      marginal.patterns.push_back({values, 0.0});
     }
-    std::map<std::pair<std::uint32_t, std::uint32_t>, double> turns;
-    for (std::size_t i = 0; i < of_state_.size(); ++i) {
-      aspect.patterns[of_state_[i]].probability += probability[i];
+    std::map<std::pair<std::uint32_t, std::uint32_t>, double> transitions;
+    for (std::size_t i = 0; i < pattern_of_state_.size(); ++i) {
+      marginal.patterns[pattern_of_state_[i]].probability += probability[i];
       if (rates == nullptr) continue;
-      const Rates::Row row = (*rates)[i];
+      const RateMatrix::Row row = (*rates)[i];
       for (std::size_t e = 0; e < row.size(); ++e) {
-        const std::uint32_t to = of_state_[row.other[e]];
-        if (to != of_state_[i]) turns[{of_state_[i], to}] += probability[i] * row.rate[e];
+        const std::uint32_t to = pattern_of_state_[row.column[e]];
+        if (to != pattern_of_state_[i])
+          transitions[{pattern_of_state_[i], to}] += probability[i] * row.rate[e];
       }
     }
-    for (const auto& [ends, per_s] : turns) {
-      aspect.turns.push_back({ends.first, ends.second, per_s});
+    for (const auto& [endpoints, per_s] : transitions) {
+      marginal.transitions.push_back({endpoints.first, endpoints.second, per_s});
     }
-    return aspect;
+    return marginal;
   }
 
  private:
   std::vector<SignalId> leaves_;
-  std::map<std::string, std::uint32_t> number_;
+  std::map<std::string, std::uint32_t> index_by_values_;
   std::vector<std::vector<std::uint8_t>> patterns_;
-  std::vector<std::uint32_t> of_state_;
+  std::vector<std::uint32_t> pattern_of_state_;
 };
 
-std::size_t atom_of(const Model& model, const Modules& modules, SignalId leaf) {
+std::size_t atom_of_leaf(const Model& model, const ModulePartition& modules, SignalId leaf) {
   const Signal& signal = model.signals[index(leaf)];
   switch (signal.kind) {
     case Signal::Kind::component:
-      return modules.atom(ComponentId(signal.row));
+      return modules.atom_of(ComponentId(signal.source_index));
     case Signal::Kind::mode:
-      return modules.atom(model.modes[signal.row].component);
+      return modules.atom_of(model.modes[signal.source_index].component);
     default:
-      return modules.atom(CellId(signal.row));
+      return modules.atom_of(CellId(signal.source_index));
   }
 }
 
-SolvedModule solved(const Model& model, const ExactQuestion& question, const Explored& explored,
-                    const Patterns& patterns) {
-  const MarkovChain& chain = explored.chain;
+SolvedModule solve_module(const Model& model, const ExactRequest& request, const StateSpace& space,
+                          const PatternRecorder& recorder) {
+  const MarkovChain& chain = space.chain;
   SolvedModule module;
-  module.states = chain.size();
-  module.transitions = chain.out.other.size();
-  SteadyOptions options;
-  options.interrupted = question.interrupted;
-  const Steady steady = steady_state(chain, std::vector<std::uint8_t>(chain.size(), 1), options);
+  module.state_count = chain.size();
+  module.transition_count = chain.outgoing.column.size();
+  SteadyStateOptions options;
+  options.interrupted = request.interrupted;
+  const SteadyState steady =
+      solve_steady_state(chain, std::vector<std::uint8_t>(chain.size(), 1), options);
   module.method = steady.method;
   module.residual = steady.residual;
-  module.aspect = patterns.aspect(steady.probability, &chain.out);
+  module.steady_marginal = recorder.make_marginal(steady.probability, &chain.outgoing);
   try {
-    for (const double t_s : question.at_s) {
-      TransientOptions ahead;
-      ahead.interrupted = question.interrupted;
-      module.then.push_back(patterns.aspect(transient(chain, t_s, ahead).probability, nullptr));
+    for (const double t_s : request.time_points_s) {
+      TransientOptions transient_options;
+      transient_options.interrupted = request.interrupted;
+      module.transient_marginals.push_back(recorder.make_marginal(
+          solve_transient(chain, t_s, transient_options).probability, nullptr));
     }
-  } catch (const OutOfReach& out_of_reach) {
-    module.not_then = out_of_reach.what();
+  } catch (const TransientTooExpensive& error) {
+    module.transient_error = error.what();
   }
-  module.earned_per_s = earnings(model, explored, steady.probability);
+  module.rewards_per_s = compute_reward_rates(model, space, steady.probability);
   return module;
 }
 
 }  // namespace
 
-std::vector<SolvedModule> solve_modules(const System& system, const ExactQuestion& question) {
+std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest& request) {
   const Model& model = *system.model;
-  const std::vector<SignalId> leaves = leaves_that_matter(system);
-  Modules modules(model);
-  std::map<std::vector<std::size_t>, SolvedModule> known;
+  const std::vector<SignalId> leaves = find_relevant_leaves(system);
+  ModulePartition modules(model);
+  std::map<std::vector<std::size_t>, SolvedModule> solved_by_atoms;
   std::vector<NotMarkovian::Reason> reasons;
-  std::string part;
-  const ExploreOptions options = explore_options(question, &part);
-  Exploration exploration(model, modules, options);
+  std::string progress_suffix;
+  const ExploreOptions options = make_explore_options(request, &progress_suffix);
+  ModuleExplorer explorer(model, modules, options);
   for (;;) {
-    bool joined = false;
-    const std::vector<std::vector<std::size_t>> list = modules.list();
+    bool was_merged = false;
+    const std::vector<std::vector<std::size_t>> module_atoms = modules.active_modules();
     std::map<std::size_t, std::vector<SignalId>> leaves_of_module;
     for (const SignalId leaf : leaves) {
-      leaves_of_module[modules.of(atom_of(model, modules, leaf))].push_back(leaf);
+      leaves_of_module[modules.module_of(atom_of_leaf(model, modules, leaf))].push_back(leaf);
     }
-    for (std::size_t k = 0; k < list.size() && !joined; ++k) {
-      if (known.count(list[k]) > 0) continue;
-      Patterns patterns(leaves_of_module[modules.of(list[k].front())]);
-      part = list.size() == 1 ? "" : fmt::format(" in part {} of {}", k + 1, list.size());
+    for (std::size_t k = 0; k < module_atoms.size() && !was_merged; ++k) {
+      if (solved_by_atoms.count(module_atoms[k]) > 0) continue;
+      PatternRecorder recorder(leaves_of_module[modules.module_of(module_atoms[k].front())]);
+      progress_suffix = module_atoms.size() == 1
+                            ? ""
+                            : fmt::format(" in part {} of {}", k + 1, module_atoms.size());
       try {
-        const std::optional<Explored> explored = exploration.explore(list[k], patterns);
-        joined = !explored;
-        if (explored) {
-          SolvedModule& module = known[list[k]] = solved(model, question, *explored, patterns);
-          for (const std::size_t atom : list[k]) {  // those of components come first
+        const std::optional<StateSpace> space = explorer.explore(module_atoms[k], recorder);
+        was_merged = !space;
+        if (space) {
+          SolvedModule& module = solved_by_atoms[module_atoms[k]] =
+              solve_module(model, request, *space, recorder);
+          // the lowest atom indices are the components
+          for (const std::size_t atom : module_atoms[k]) {
             if (atom < model.components.size()) {
               module.components.push_back(ComponentId(static_cast<std::uint32_t>(atom)));
             }
           }
         }
-      } catch (const NotMarkovian& more) {
-        reasons.insert(reasons.end(), more.reasons().begin(), more.reasons().end());
-        known[list[k]] = {};
+      } catch (const NotMarkovian& error) {
+        reasons.insert(reasons.end(), error.reasons().begin(), error.reasons().end());
+        solved_by_atoms[module_atoms[k]] = {};
       }
     }
-    if (joined) continue;
+    if (was_merged) continue;
     if (!reasons.empty()) throw NotMarkovian(std::move(reasons));
     std::vector<SolvedModule> result;
-    for (const auto& atoms : list) result.push_back(std::move(known.at(atoms)));
+    for (const auto& atoms : module_atoms) result.push_back(std::move(solved_by_atoms.at(atoms)));
     return result;
   }
 }
 
-std::string solved_apart(const std::vector<SolvedModule>& modules) {
+std::string describe_modular_solution(const std::vector<SolvedModule>& modules) {
   double states = 1.0;
-  for (const SolvedModule& module : modules) states *= static_cast<double>(module.states);
+  for (const SolvedModule& module : modules) states *= static_cast<double>(module.state_count);
   return fmt::format("{} independent parts are solved apart; together they have {} states",
                      modules.size(),
                      states < 1e6 ? fmt::format("{:.0f}", states) : fmt::format("{:.2g}", states));
 }
 
-Exact put_together(const System& system, const ExactQuestion& question,
-                   const std::vector<SolvedModule>& modules) {
+ExactService combine_service(const Model& model, const CompiledService& service,
+                             const MarginalIndex& steady,
+                             const std::vector<MarginalIndex>& transient_marginals,
+                             const std::vector<double>& rewards) {
+  ExactService out;
+  out.name = service.name;
+  out.parent_service = service.parent;
+  const SignalMetrics availability = combine_marginals(model, steady, service.available);
+  out.unavailability = availability.p_false;
+  out.outages_per_s = availability.failures_per_s;
+  for (const MarginalIndex& m : transient_marginals)
+    out.point_unavailability.push_back(combine_marginals(model, m, service.available).p_false);
+  if (service.has_load) {
+    LoadAccumulator sums;
+    for_each_outcome(model, steady, service.evaluation, [&](double p, std::span<const double> v) {
+      sums.add(ServiceNumbers::read(v.data() + service.first_number), p,
+               service.has_response_times);
+    });
+    out.load = sums.metrics();
+  }
+  if (service.sessions) {
+    const double open = 1.0 - combine_marginals(model, steady, service.sessions->can_start).p_false;
+    set_session_metrics(*service.sessions, rewards[index(service.sessions->lost_sessions)], open,
+                        out);
+  }
+  return out;
+}
+
+ExactSolution combine_modules(const System& system, const ExactRequest& request,
+                              const std::vector<SolvedModule>& modules) {
   const Model& model = *system.model;
-  Exact exact;
-  std::vector<const Aspect*> aspects;
-  std::vector<double> earned(model.measures.size(), 0.0);
-  std::string not_then;
+  ExactSolution result;
+  std::vector<const ModuleMarginal*> marginals;
+  std::vector<double> rewards(model.measure_names.size(), 0.0);
+  std::string transient_error;
   for (const SolvedModule& module : modules) {
-    if (!module.not_then.empty()) not_then = module.not_then;
-    exact.states += module.states;
-    exact.transitions += module.transitions;
-    exact.residual = std::max(exact.residual, module.residual);
-    if (exact.method.empty() || module.residual > 0) exact.method = module.method;
-    aspects.push_back(&module.aspect);
-    for (std::size_t m = 0; m < earned.size(); ++m) earned[m] += module.earned_per_s[m];
+    if (!module.transient_error.empty()) transient_error = module.transient_error;
+    result.state_count += module.state_count;
+    result.transition_count += module.transition_count;
+    result.residual = std::max(result.residual, module.residual);
+    if (result.method.empty() || module.residual > 0) result.method = module.method;
+    marginals.push_back(&module.steady_marginal);
+    for (std::size_t m = 0; m < rewards.size(); ++m) rewards[m] += module.rewards_per_s[m];
   }
-  const Aspects now(aspects);
-  std::vector<Aspects> then;
-  for (std::size_t k = 0; not_then.empty() && k < question.at_s.size(); ++k) {
-    aspects.clear();
-    for (const SolvedModule& module : modules) aspects.push_back(&module.then[k]);
-    then.emplace_back(aspects);
+  const MarginalIndex steady(marginals);
+  std::vector<MarginalIndex> transient_marginals;
+  for (std::size_t k = 0; transient_error.empty() && k < request.time_points_s.size(); ++k) {
+    marginals.clear();
+    for (const SolvedModule& module : modules) marginals.push_back(&module.transient_marginals[k]);
+    transient_marginals.emplace_back(marginals);
   }
-  for (const CompiledService& compiled : system.services) {
-    const bool stop = question.interrupted != nullptr && question.interrupted->load();
-    if (stop && !compiled.part_of) {  // the classes of a service come after it
-      if (exact.services.empty()) throw Interrupted();
-      exact.stopped = true;
-      exact.left_out.push_back(
-          fmt::format("'{}' and what comes after it: the solution was stopped", compiled.name));
+  for (const CompiledService& service : system.services) {
+    const bool must_stop = request.interrupted != nullptr && request.interrupted->load();
+    if (must_stop && !service.parent) {  // never stop between a service and its classes
+      if (result.services.empty()) throw Interrupted();
+      result.was_interrupted = true;
+      result.omissions.push_back(
+          fmt::format("'{}' and what comes after it: the solution was stopped", service.name));
       break;
     }
-    if (question.progress) question.progress("what the parts say together", std::nullopt);
-    ExactService out;
-    out.name = compiled.name;
-    out.part_of = compiled.part_of;
-    const Together together = combine(model, now, compiled.available);
-    out.unavailability = together.is_false;
-    out.outages_per_s = together.falls_per_s;
-    for (const Aspects& at : then)
-      out.unavailable_at.push_back(combine(model, at, compiled.available).is_false);
-    if (compiled.with_load) {
-      LoadSums sums;
-      outcomes(model, now, compiled.evaluation, [&](double p, std::span<const double> numbers) {
-        sums.add(ServiceNumbers::read(numbers.data() + compiled.first_number), p,
-                 compiled.with_responses);
-      });
-      out.load = sums.load();
-    }
-    if (compiled.sessions) {
-      const double open = 1.0 - combine(model, now, compiled.sessions->open).is_false;
-      count_sessions(*compiled.sessions, earned[index(compiled.sessions->lost)], open, out);
-    }
-    exact.services.push_back(std::move(out));
+    if (request.on_progress) request.on_progress("what the parts say together", std::nullopt);
+    result.services.push_back(
+        combine_service(model, service, steady, transient_marginals, rewards));
   }
-  for (const CompiledGroup& compiled : system.groups) {
-    if (!compiled.tells()) continue;
-    const SignalId split = compiled.failovers.split;
-    exact.groups.push_back(failovers_of(
-        compiled, [&](MeasureId measure) { return earned[index(measure)]; },
-        split == kNone<SignalId> ? 0.0 : combine(model, now, split).is_false));
+  for (const CompiledGroup& group : system.groups) {
+    if (!group.has_measures()) continue;
+    const SignalId split = group.failovers.no_split_brain;
+    result.groups.push_back(make_exact_group(
+        group, [&](MeasureId measure) { return rewards[index(measure)]; },
+        split == kNone<SignalId> ? 0.0 : combine_marginals(model, steady, split).p_false));
   }
-  if (modules.empty()) return exact;
-  if (!not_then.empty()) exact.left_out.push_back("what is at a time: " + not_then);
-  const std::string why = solved_apart(modules);
-  exact.left_out.push_back("the time to the first outage: " + why);
-  exact.left_out.push_back("what took it down, by set: " + why);
-  if (question.horizon_s) exact.left_out.push_back("what happens until the horizon: " + why);
-  return exact;
+  if (modules.empty()) return result;
+  if (!transient_error.empty()) result.omissions.push_back("what is at a time: " + transient_error);
+  const std::string reason = describe_modular_solution(modules);
+  result.omissions.push_back("the time to the first outage: " + reason);
+  result.omissions.push_back("what took it down, by set: " + reason);
+  if (request.horizon_s) result.omissions.push_back("what happens until the horizon: " + reason);
+  return result;
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-#include "studies/exact/parts.hpp"
+#include "studies/exact/internal.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -11,389 +11,413 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
-#include "engine/solve/interval_laws.hpp"
-#include "engine/solve/steady.hpp"
+#include "engine/solve/interval_distributions.hpp"
+#include "engine/solve/steady_state.hpp"
 #include "engine/solve/transient.hpp"
-#include "models/measures/close_look.hpp"
-#include "models/measures/cuts.hpp"
+#include "models/measures/cut_finder.hpp"
+#include "models/measures/state_measures.hpp"
 
 namespace nines {
 namespace {
 
-constexpr StateId kMostLookedAt = 200'000;  // closely: beyond it takes long
+constexpr StateId kMaxMeasuredStates = 200'000;  // larger chains skip the slow state measures
 
-using Marks = std::vector<std::uint8_t>;  ///< by state
+using StateMask = std::vector<std::uint8_t>;  ///< 1 for each state in the set, else 0
 
-/// What is so in a state, as far as anybody asks. Few differ, however many states there are.
-struct Face {
-  std::vector<std::uint8_t> available;    ///< by service
-  std::vector<ServiceNumbers> numbers;    ///< by service, of those with a load
-  std::vector<std::uint8_t> flags;        ///< split brain by group, then sessions open by service
-  std::vector<std::vector<CutSet>> cuts;  ///< by service; of one that is down
+/// The values of a state that the metrics depend on. Many states share the same summary.
+struct StateSummary {
+  std::vector<std::uint8_t> available;          ///< 0 or 1 for each service
+  std::vector<ServiceNumbers> request_metrics;  ///< by service; zeros for a service without load
+  /// Split brain of each group, then whether each service accepts sessions.
+  std::vector<std::uint8_t> flags;
+  std::vector<std::vector<CutSet>> cut_sets;  ///< by service; empty while it is available
 };
 
-/// Things that states have, each once.
-template <class Thing>
-class Things {
+/// Assigns a value to each state, and stores equal values only once.
+template <class Value>
+class StateValueTable {
  public:
-  /// Of the next state. `key`: equal for equal things.
-  void note(const std::string& key, Thing thing) {
-    const auto [it, fresh] = known_.emplace(key, static_cast<std::uint32_t>(all_.size()));
-    if (fresh) all_.push_back(std::move(thing));
-    of_state_.push_back(it->second);
+  /// Records the value of the next state. Equal values must have equal keys.
+  void add_state(const std::string& key, Value value) {
+    const auto [it, inserted] =
+        index_by_key_.emplace(key, static_cast<std::uint32_t>(distinct_values_.size()));
+    if (inserted) distinct_values_.push_back(std::move(value));
+    index_by_state_.push_back(it->second);
   }
-  const std::vector<Thing>& all() const { return all_; }
-  const std::vector<std::uint32_t>& of_states() const { return of_state_; }
-  /// How likely each is.
-  Vector shares(const Vector& of_states) const {
-    Vector shares(all_.size(), 0.0);
-    for (std::size_t i = 0; i < of_state_.size(); ++i) shares[of_state_[i]] += of_states[i];
-    return shares;
+  const std::vector<Value>& distinct_values() const { return distinct_values_; }
+  const std::vector<std::uint32_t>& index_by_state() const { return index_by_state_; }
+  /// Returns the total probability of the states that have each distinct value.
+  Vector value_probabilities(const Vector& state_probability) const {
+    Vector totals(distinct_values_.size(), 0.0);
+    for (std::size_t i = 0; i < index_by_state_.size(); ++i)
+      totals[index_by_state_[i]] += state_probability[i];
+    return totals;
   }
 
  private:
-  std::unordered_map<std::string, std::uint32_t> known_;
-  std::vector<Thing> all_;
-  std::vector<std::uint32_t> of_state_;
+  std::unordered_map<std::string, std::uint32_t> index_by_key_;
+  std::vector<Value> distinct_values_;
+  std::vector<std::uint32_t> index_by_state_;
 };
 
-/// Notes the face of every state, and how it looks closely.
-class Faces final : public StateVisitor {
+/// Records the `StateSummary` and the state measures of each explored state.
+class SummaryRecorder final : public StateVisitor {
  public:
-  explicit Faces(const System& system)
+  explicit SummaryRecorder(const System& system)
       : system_(system),
-        cuts_(*system.model, system.services),
-        looks_(*system.model, system.services) {}
+        cut_finder_(*system.model, system.services),
+        state_measures_(*system.model, system.services) {}
 
-  void visit(StateId state, const Reading& reading,
-             const std::function<std::span<const double>(EvaluationId)>& numbers) override {
-    Face face;
+  void visit(StateId state, const StateView& view,
+             const std::function<std::span<const double>(EvaluationId)>& numeric_outputs) override {
+    StateSummary summary;
     key_.clear();
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
       const CompiledService& service = system_.services[s];
-      const bool available = reading.value(service.available);
-      face.available.push_back(available ? 1 : 0);
-      face.numbers.emplace_back();
-      if (service.with_load) {
-        face.numbers.back() =
-            ServiceNumbers::read(numbers(service.evaluation).data() + service.first_number);
+      const bool available = view.value(service.available);
+      summary.available.push_back(available ? 1 : 0);
+      summary.request_metrics.emplace_back();
+      if (service.has_load) {
+        summary.request_metrics.back() =
+            ServiceNumbers::read(numeric_outputs(service.evaluation).data() + service.first_number);
       }
-      face.cuts.emplace_back();
+      summary.cut_sets.emplace_back();
       if (!available) {
-        face.cuts.back() = cuts_.minimal(s, cuts_.down(s, reading), reading);
+        summary.cut_sets.back() =
+            cut_finder_.minimal_cuts(s, cut_finder_.down_components(s, view), view);
       }
     }
     for (const CompiledGroup& group : system_.groups) {
-      const SignalId split = group.failovers.split;
-      face.flags.push_back(split != kNone<SignalId> && !reading.value(split) ? 1 : 0);
+      const SignalId split_signal = group.failovers.no_split_brain;
+      summary.flags.push_back(split_signal != kNone<SignalId> && !view.value(split_signal) ? 1 : 0);
     }
     for (const CompiledService& service : system_.services) {
-      face.flags.push_back(service.sessions && reading.value(service.sessions->open) ? 1 : 0);
+      summary.flags.push_back(service.sessions && view.value(service.sessions->can_start) ? 1 : 0);
     }
-    CHECK(state == faces_.of_states().size(), "state {} comes after {}", state,
-          faces_.of_states().size());
-    note(std::move(face));
-    if (state < kMostLookedAt) {
-      std::vector<Parts> looks(looks_.count());
-      looks_.at(reading, [&](std::size_t i, const Parts& parts) { looks[i] = parts; });
-      note(std::move(looks));
+    CHECK(state == summaries_.index_by_state().size(), "state {} comes after {}", state,
+          summaries_.index_by_state().size());
+    record(std::move(summary));
+    if (state < kMaxMeasuredStates) {
+      std::vector<ComponentValues> values(state_measures_.count());
+      state_measures_.evaluate(view, [&](std::size_t i, const ComponentValues& component_values) {
+        values[i] = component_values;
+      });
+      record(std::move(values));
     }
   }
 
-  const std::vector<Face>& faces() const { return faces_.all(); }
-  Vector shares(const Vector& of_states) const { return faces_.shares(of_states); }
-  /// By service and measure, where there are few states.
-  const Things<std::vector<Parts>>& close() const { return close_; }
+  const std::vector<StateSummary>& summaries() const { return summaries_.distinct_values(); }
+  Vector summary_probabilities(const Vector& state_probability) const {
+    return summaries_.value_probabilities(state_probability);
+  }
+  /// Returns the state measures by service and measure. Covers only the first `kMaxMeasuredStates`.
+  const StateValueTable<std::vector<ComponentValues>>& measure_values() const {
+    return measure_values_;
+  }
 
-  /// The states where a service is down.
-  Marks down(std::size_t service) const {
-    Marks marks;
-    for (const std::uint32_t face : faces_.of_states()) {
-      marks.push_back(faces_.all()[face].available[service] == 0 ? 1 : 0);
+  StateMask down_states(std::size_t service) const {
+    StateMask mask;
+    for (const std::uint32_t summary_index : summaries_.index_by_state()) {
+      mask.push_back(summaries_.distinct_values()[summary_index].available[service] == 0 ? 1 : 0);
     }
-    return marks;
+    return mask;
   }
 
  private:
   template <class T>
-  void append(const T& value) {
+  void append_to_key(const T& value) {
     key_.append(reinterpret_cast<const char*>(&value), sizeof value);
   }
 
-  void note(Face face) {
-    for (const std::uint8_t value : face.available) append(value);
-    for (const std::uint8_t value : face.flags) append(value);
-    for (const ServiceNumbers& n : face.numbers) append(n);
-    for (const std::vector<CutSet>& cuts : face.cuts) {
-      append(cuts.size());
-      for (const CutSet& cut : cuts) {
-        append(cut.size());
-        for (const std::uint32_t c : cut) append(c);
+  void record(StateSummary summary) {
+    for (const std::uint8_t value : summary.available) append_to_key(value);
+    for (const std::uint8_t value : summary.flags) append_to_key(value);
+    for (const ServiceNumbers& n : summary.request_metrics) append_to_key(n);
+    for (const std::vector<CutSet>& cut_sets : summary.cut_sets) {
+      append_to_key(cut_sets.size());
+      for (const CutSet& cut : cut_sets) {
+        append_to_key(cut.size());
+        for (const std::uint32_t c : cut) append_to_key(c);
       }
     }
-    faces_.note(key_, std::move(face));
+    summaries_.add_state(key_, std::move(summary));
   }
-  void note(std::vector<Parts> looks) {
+  void record(std::vector<ComponentValues> values) {
     key_.clear();
-    for (const Parts& parts : looks) {
-      append(parts.size());
-      for (const auto& [part, value] : parts) {
-        append(part);
-        append(value);
+    for (const ComponentValues& component_values : values) {
+      append_to_key(component_values.size());
+      for (const auto& [component, value] : component_values) {
+        append_to_key(component);
+        append_to_key(value);
       }
     }
-    close_.note(key_, std::move(looks));
+    measure_values_.add_state(key_, std::move(values));
   }
 
   const System& system_;
-  Cuts cuts_;
-  CloseLooks looks_;
+  CutFinder cut_finder_;
+  StateProbeSet state_measures_;
   std::string key_;
-  Things<Face> faces_;
-  Things<std::vector<Parts>> close_;
+  StateValueTable<StateSummary> summaries_;
+  StateValueTable<std::vector<ComponentValues>> measure_values_;
 };
 
-Marks inverted(const Marks& marks) {
-  Marks result(marks.size());
-  for (std::size_t i = 0; i < marks.size(); ++i) result[i] = marks[i] == 0 ? 1 : 0;
+StateMask complement_mask(const StateMask& mask) {
+  StateMask result(mask.size());
+  for (std::size_t i = 0; i < mask.size(); ++i) result[i] = mask[i] == 0 ? 1 : 0;
   return result;
 }
 
-double share_of(const Vector& probability, const Marks& marks) {
+double masked_sum(const Vector& values, const StateMask& mask) {
   double sum = 0.0;
-  for (std::size_t i = 0; i < marks.size(); ++i) {
-    if (marks[i] != 0) sum += probability[i];
+  for (std::size_t i = 0; i < mask.size(); ++i) {
+    if (mask[i] != 0) sum += values[i];
   }
   return sum;
 }
 
-class Whole {
+class SingleChainSolver {
  public:
-  Whole(const System& system, const ExactQuestion& question, const Explored& explored,
-        const Faces& faces)
-      : system_(system), question_(question), explored_(explored), faces_(faces) {}
+  SingleChainSolver(const System& system, const ExactRequest& request, const StateSpace& space,
+                    const SummaryRecorder& recorder)
+      : system_(system), request_(request), space_(space), recorder_(recorder) {}
 
-  Exact answer() {
-    Exact exact;
-    exact.whole = true;
-    exact.states = chain().size();
-    exact.transitions = chain().out.other.size();
-    Marks matters(chain().size(), 0);
+  ExactSolution solve() {
+    ExactSolution solution;
+    solution.is_single_chain = true;
+    solution.state_count = chain().size();
+    solution.transition_count = chain().outgoing.column.size();
+    StateMask monitored(chain().size(), 0);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
-      const Marks down = faces_.down(s);
-      for (std::size_t i = 0; i < down.size(); ++i) matters[i] |= down[i];
+      const StateMask down = recorder_.down_states(s);
+      for (std::size_t i = 0; i < down.size(); ++i) monitored[i] |= down[i];
     }
-    tell("the long run");
-    const Steady steady = steady_state(chain(), matters, options_);
-    exact.method = steady.method;
-    exact.residual = steady.residual;
+    report_stage("the long run");
+    const SteadyState steady = solve_steady_state(chain(), monitored, steady_options_);
+    solution.method = steady.method;
+    solution.residual = steady.residual;
     probability_ = steady.probability;
-    share_of_face_ = faces_.shares(probability_);
-    earned_ = earnings(*system_.model, explored_, probability_);
+    summary_probability_ = recorder_.summary_probabilities(probability_);
+    rewards_per_s_ = compute_reward_rates(*system_.model, space_, probability_);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
-      exact.services.push_back(service(s));
+      solution.services.push_back(solve_service(s));
     }
-    if (question_.long_run_known) question_.long_run_known();
+    if (request_.on_steady_state) request_.on_steady_state();
     try {
-      find_first_outages(exact);
-      look_ahead(exact);
-    } catch (const Interrupted&) {  // the long run is known
-      exact.stopped = true;
-      exact.left_out.emplace_back("what comes after the long run: the solution was stopped");
+      compute_first_outages(solution);
+      compute_transient_metrics(solution);
+    } catch (const Interrupted&) {  // still return the steady-state metrics
+      solution.was_interrupted = true;
+      solution.omissions.emplace_back("what comes after the long run: the solution was stopped");
     }
     for (std::size_t g = 0; g < system_.groups.size(); ++g) {
-      if (!system_.groups[g].tells()) continue;
-      exact.groups.push_back(failovers_of(
-          system_.groups[g], [&](MeasureId measure) { return earned_[index(measure)]; },
-          share_with(g)));
+      if (!system_.groups[g].has_measures()) continue;
+      solution.groups.push_back(make_exact_group(
+          system_.groups[g], [&](MeasureId measure) { return rewards_per_s_[index(measure)]; },
+          flag_probability(g)));
     }
-    return exact;
+    return solution;
   }
 
  private:
-  const MarkovChain& chain() const { return explored_.chain; }
-  void tell(const std::string& what) const {
-    if (question_.progress) question_.progress(what, std::nullopt);
+  const MarkovChain& chain() const { return space_.chain; }
+  void report_stage(const std::string& stage) const {
+    if (request_.on_progress) request_.on_progress(stage, std::nullopt);
   }
-  ExactService service(std::size_t s) const {
+  ExactService solve_service(std::size_t s) const {
     const CompiledService& compiled = system_.services[s];
     ExactService out;
     out.name = compiled.name;
-    out.part_of = compiled.part_of;
-    const Marks down = faces_.down(s);
-    const Marks up = inverted(down);
-    out.unavailability = share_of(probability_, down);
-    out.outages_per_s = flow_between(chain(), probability_, up, down);
-    if (compiled.with_load) out.load = load(s);
+    out.parent_service = compiled.parent;
+    const StateMask down = recorder_.down_states(s);
+    const StateMask up = complement_mask(down);
+    out.unavailability = masked_sum(probability_, down);
+    out.outages_per_s = probability_flux(chain(), probability_, up, down);
+    if (compiled.has_load) out.load = compute_load(s);
     if (compiled.sessions) {
-      count_sessions(*compiled.sessions, earned_[index(compiled.sessions->lost)],
-                     share_with(system_.groups.size() + s), out);
+      set_session_metrics(*compiled.sessions,
+                          rewards_per_s_[index(compiled.sessions->lost_sessions)],
+                          flag_probability(system_.groups.size() + s), out);
     }
-    if (chain().size() <= kMostLookedAt) add_figures(s, out);
-    std::map<CutSet, double> by_set;
-    for (std::size_t f = 0; f < faces_.faces().size(); ++f) {
-      if (faces_.faces()[f].available[s] != 0) continue;
-      const std::vector<CutSet>& cuts = faces_.faces()[f].cuts[s];
-      for (const CutSet& cut : cuts) {
-        by_set[cut] += share_of_face_[f] / static_cast<double>(cuts.size());
+    if (chain().size() <= kMaxMeasuredStates) add_state_measures(s, out);
+    std::map<CutSet, double> downtime_by_cut;
+    for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
+      if (recorder_.summaries()[f].available[s] != 0) continue;
+      const std::vector<CutSet>& cut_sets = recorder_.summaries()[f].cut_sets[s];
+      for (const CutSet& cut : cut_sets) {
+        downtime_by_cut[cut] += summary_probability_[f] / static_cast<double>(cut_sets.size());
       }
     }
-    for (const auto& [cut, share] : by_set) {
-      if (share > 0) {
-        out.by_set.push_back(
-            {cut_names(*system_.model, compiled, cut), share / out.unavailability});
+    for (const auto& [cut, probability] : downtime_by_cut) {
+      if (probability > 0) {
+        out.downtime_by_cut_set.push_back(
+            {cut_set_labels(*system_.model, compiled, cut), probability / out.unavailability});
       }
     }
-    std::stable_sort(out.by_set.begin(), out.by_set.end(),
-                     [](const auto& a, const auto& b) { return a.of_downtime > b.of_downtime; });
+    std::stable_sort(
+        out.downtime_by_cut_set.begin(), out.downtime_by_cut_set.end(),
+        [](const auto& a, const auto& b) { return a.downtime_fraction > b.downtime_fraction; });
     return out;
   }
 
-  void find_first_outages(Exact& exact) const {
-    for (std::size_t s = 0; s < exact.services.size(); ++s) {
-      tell("the time to the first outage of " + exact.services[s].name);
-      exact.services[s].first_outage_s = mean_time_to(chain(), faces_.down(s), options_);
+  void compute_first_outages(ExactSolution& solution) const {
+    for (std::size_t s = 0; s < solution.services.size(); ++s) {
+      report_stage("the time to the first outage of " + solution.services[s].name);
+      solution.services[s].mean_time_to_outage_s =
+          mean_first_passage_s(chain(), recorder_.down_states(s), steady_options_);
     }
   }
 
-  /// The means over time of close looks.
-  void add_figures(std::size_t s, ExactService& out) const {
-    const std::vector<LookedMeasure>& measures = looked_measures();
-    const std::vector<std::vector<Parts>>& looks = faces_.close().all();
-    const Vector shares = faces_.close().shares(probability_);
+  /// Adds the steady-state mean of each state measure of service `s` to `out.metrics`.
+  void add_state_measures(std::size_t s, ExactService& out) const {
+    const std::vector<StateMeasure>& measures = state_measures();
+    const std::vector<std::vector<ComponentValues>>& values =
+        recorder_.measure_values().distinct_values();
+    const Vector probabilities = recorder_.measure_values().value_probabilities(probability_);
     for (std::size_t m = 0; m < measures.size(); ++m) {
       std::map<std::uint32_t, double> sums;
-      double told = 0.0;  // share of the time in which there is anything to tell
-      for (std::size_t f = 0; f < looks.size(); ++f) {
-        const Parts& parts = looks[f][s * measures.size() + m];
-        if (!parts.empty()) told += shares[f];
-        for (const auto& [part, value] : parts) sums[part] += value * shares[f];
+      double defined_fraction = 0.0;  // fraction of time in which the measure is defined
+      for (std::size_t f = 0; f < values.size(); ++f) {
+        const ComponentValues& component_values = values[f][s * measures.size() + m];
+        if (!component_values.empty()) defined_fraction += probabilities[f];
+        for (const auto& [component, value] : component_values)
+          sums[component] += value * probabilities[f];
       }
       if (sums.empty()) continue;
-      if (measures[m].over == LookedMeasure::Over::its_time) {
-        for (auto& [part, sum] : sums) sum /= told;
+      if (measures[m].averaging == StateMeasure::Averaging::defined_time) {
+        for (auto& [component, sum] : sums) sum /= defined_fraction;
       }
-      FigureEstimate figure{&measures[m], exactly(sums[kWhole]), {}};
-      sums.erase(kWhole);
-      for (const auto& [part, sum] : sums) {
-        figure.parts.emplace_back(system_.model->components[part].name, exactly(sum));
+      MeasureEstimate metric{&measures[m], exact_estimate(sums[kWholeService]), {}};
+      sums.erase(kWholeService);
+      for (const auto& [component, sum] : sums) {
+        metric.by_component.emplace_back(system_.model->components[component].name,
+                                         exact_estimate(sum));
       }
-      std::stable_sort(figure.parts.begin(), figure.parts.end(), [](const auto& a, const auto& b) {
-        return a.second.value > b.second.value;
-      });
-      out.figures.push_back(std::move(figure));
+      std::stable_sort(
+          metric.by_component.begin(), metric.by_component.end(),
+          [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
+      out.metrics.push_back(std::move(metric));
     }
   }
 
-  ExactService::Load load(std::size_t s) const {
-    LoadSums sums;
-    for (std::size_t f = 0; f < faces_.faces().size(); ++f) {
-      sums.add(faces_.faces()[f].numbers[s], share_of_face_[f], system_.services[s].with_responses);
+  ExactService::LoadMetrics compute_load(std::size_t s) const {
+    LoadAccumulator sums;
+    for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
+      sums.add(recorder_.summaries()[f].request_metrics[s], summary_probability_[f],
+               system_.services[s].has_response_times);
     }
-    return sums.load();
+    return sums.metrics();
   }
 
-  /// The share of time in which a flag of the faces is on.
-  double share_with(std::size_t flag) const {
-    double share = 0.0;
-    for (std::size_t f = 0; f < faces_.faces().size(); ++f) {
-      if (faces_.faces()[f].flags[flag] != 0) share += share_of_face_[f];
+  /// Returns the steady-state probability that `StateSummary::flags[flag]` is set.
+  double flag_probability(std::size_t flag) const {
+    double probability = 0.0;
+    for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
+      if (recorder_.summaries()[f].flags[flag] != 0) probability += summary_probability_[f];
     }
-    return share;
+    return probability;
   }
 
-  /// What happens from the start until some time.
-  void look_ahead(Exact& exact) const {
+  /// Computes the metrics at the requested time points and over the horizon.
+  void compute_transient_metrics(ExactSolution& solution) const {
     TransientOptions options;
-    options.interrupted = question_.interrupted;
-    const auto ahead = [&](const MarkovChain& of, double t_s, const std::string& what) {
-      options.progress = [&](double share) {
-        if (question_.progress) question_.progress(what, share);
+    options.interrupted = request_.interrupted;
+    const auto solve_until = [&](const MarkovChain& ctmc, double t_s, const std::string& stage) {
+      options.on_progress = [&](double fraction_done) {
+        if (request_.on_progress) request_.on_progress(stage, fraction_done);
       };
-      return transient(of, t_s, options);
+      return solve_transient(ctmc, t_s, options);
     };
     try {
-      for (const double t_s : question_.at_s) {
-        const Transient then = ahead(chain(), t_s, "a point in time");
-        for (std::size_t s = 0; s < exact.services.size(); ++s) {
-          exact.services[s].unavailable_at.push_back(share_of(then.probability, faces_.down(s)));
+      for (const double t_s : request_.time_points_s) {
+        const TransientSolution at_time = solve_until(chain(), t_s, "a point in time");
+        for (std::size_t s = 0; s < solution.services.size(); ++s) {
+          solution.services[s].point_unavailability.push_back(
+              masked_sum(at_time.probability, recorder_.down_states(s)));
         }
       }
-      if (!question_.horizon_s) return;
-      const double horizon_s = *question_.horizon_s;
-      const Transient then = ahead(chain(), horizon_s, "the horizon");
-      for (std::size_t s = 0; s < exact.services.size(); ++s) {
-        const Marks down = faces_.down(s);
-        ExactService::Horizon horizon;
-        horizon.unavailability = share_of(then.time_s, down) / horizon_s;
-        horizon.outages = flow_between(chain(), then.time_s, inverted(down), down);
+      if (!request_.horizon_s) return;
+      const double horizon_s = *request_.horizon_s;
+      const TransientSolution at_time = solve_until(chain(), horizon_s, "the horizon");
+      for (std::size_t s = 0; s < solution.services.size(); ++s) {
+        const StateMask down = recorder_.down_states(s);
+        ExactService::HorizonMetrics horizon;
+        horizon.unavailability = masked_sum(at_time.occupation_time_s, down) / horizon_s;
+        horizon.expected_outages =
+            probability_flux(chain(), at_time.occupation_time_s, complement_mask(down), down);
         for (const auto& [state, probability] : chain().initial) {
-          if (down[state] != 0) horizon.outages += probability;  // planned work that begins at once
+          // Starting in a down state, as with maintenance at time 0, counts as an outage.
+          if (down[state] != 0) horizon.expected_outages += probability;
         }
-        const Transient until =
-            ahead(stopped(chain(), down), horizon_s, "the first outage within the horizon");
-        horizon.some_outage = share_of(until.probability, down);
-        horizon.no_outage = share_of(until.probability, inverted(down));
-        exact.services[s].horizon = horizon;
+        const TransientSolution first_passage = solve_until(
+            with_absorbing_states(chain(), down), horizon_s, "the first outage within the horizon");
+        horizon.outage_probability = masked_sum(first_passage.probability, down);
+        horizon.no_outage_probability =
+            masked_sum(first_passage.probability, complement_mask(down));
+        solution.services[s].horizon = horizon;
       }
-      find_laws(exact);
-    } catch (const OutOfReach& out_of_reach) {
-      exact.left_out.push_back(fmt::format("what happens until a time: {}", out_of_reach.what()));
+      compute_distributions(solution);
+    } catch (const TransientTooExpensive& error) {
+      solution.omissions.push_back(fmt::format("what happens until a time: {}", error.what()));
     }
   }
 
-  /// How many outages there are until the horizon, and whether the objective is met: laws, which
-  /// take more than means do.
-  void find_laws(Exact& exact) const {
-    constexpr std::size_t kMostOutages = 20;
-    const double horizon_s = *question_.horizon_s;
-    const bool one = std::count_if(exact.services.begin(), exact.services.end(),
-                                   [](const ExactService& s) { return !s.part_of; }) == 1;
-    for (std::size_t s = 0; s < exact.services.size(); ++s) {
-      if (exact.services[s].part_of) continue;
-      ExactService::Horizon& horizon = *exact.services[s].horizon;
-      const Marks down = faces_.down(s);
+  /// Computes the distribution of the number of outages within the horizon, and the probability of
+  /// meeting the availability objective. Both cost much more than the means.
+  void compute_distributions(ExactSolution& solution) const {
+    constexpr std::size_t kMaxOutageCount = 20;
+    const double horizon_s = *request_.horizon_s;
+    const bool has_one_service =
+        std::count_if(solution.services.begin(), solution.services.end(),
+                      [](const ExactService& s) { return !s.parent_service; }) == 1;
+    for (std::size_t s = 0; s < solution.services.size(); ++s) {
+      if (solution.services[s].parent_service) continue;
+      ExactService::HorizonMetrics& horizon = *solution.services[s].horizon;
+      const StateMask down = recorder_.down_states(s);
       try {
-        horizon.outages_law =
-            law_of_entries(chain(), down, horizon_s, kMostOutages, question_.interrupted);
-        if (!question_.availability_objective || !one) continue;
-        const double allowed_s = (1.0 - *question_.availability_objective) * horizon_s;
-        horizon.objective_met =
-            law_of_time(chain(), down, horizon_s, {allowed_s}, question_.interrupted).front();
-      } catch (const OutOfReach& out_of_reach) {
-        exact.left_out.push_back(fmt::format("{} within the horizon: {}; `nines run` tells them",
-                                             horizon.outages_law.empty()
-                                                 ? "the number of outages, and the odds of the "
-                                                   "objective,"
-                                                 : "the odds of the objective",
-                                             out_of_reach.what()));
+        horizon.outage_count_distribution = entry_count_distribution(
+            chain(), down, horizon_s, kMaxOutageCount, request_.interrupted);
+        if (!request_.availability_objective || !has_one_service) continue;
+        const double allowed_s = (1.0 - *request_.availability_objective) * horizon_s;
+        horizon.objective_probability =
+            occupation_time_cdf(chain(), down, horizon_s, {allowed_s}, request_.interrupted)
+                .front();
+      } catch (const TransientTooExpensive& error) {
+        solution.omissions.push_back(
+            fmt::format("{} within the horizon: {}; `nines run` tells them",
+                        horizon.outage_count_distribution.empty()
+                            ? "the number of outages, and the odds of the "
+                              "objective,"
+                            : "the odds of the objective",
+                        error.what()));
       }
     }
   }
 
   const System& system_;
-  const ExactQuestion& question_;
-  const Explored& explored_;
-  const Faces& faces_;
-  SteadyOptions options_{.interrupted = question_.interrupted};
+  const ExactRequest& request_;
+  const StateSpace& space_;
+  const SummaryRecorder& recorder_;
+  SteadyStateOptions steady_options_{.interrupted = request_.interrupted};
   Vector probability_;
-  Vector share_of_face_;
-  Vector earned_;
+  Vector summary_probability_;
+  Vector rewards_per_s_;
 };
 
 }  // namespace
 
-Exact solve_whole(const System& system, const ExactQuestion& question) {
-  Modules modules(*system.model);
-  modules.join_all();
-  Faces faces(system);
-  const std::vector<std::vector<std::size_t>> list = modules.list();
-  std::optional<Explored> explored;
-  if (!list.empty()) {
-    explored = explore(*system.model, modules, list.front(), explore_options(question), faces);
+ExactSolution solve_single_chain(const System& system, const ExactRequest& request) {
+  ModulePartition modules(*system.model);
+  modules.merge_all();
+  SummaryRecorder recorder(system);
+  const std::vector<std::vector<std::size_t>> module_atoms = modules.active_modules();
+  std::optional<StateSpace> space;
+  if (!module_atoms.empty()) {
+    space = explore_module(*system.model, modules, module_atoms.front(),
+                           make_explore_options(request), recorder);
   }
-  CHECK(explored.has_value(), "one module touches another");
-  return Whole(system, question, *explored, faces).answer();
+  CHECK(space.has_value(), "one module touches another");
+  return SingleChainSolver(system, request, *space, recorder).solve();
 }
 
 }  // namespace nines

@@ -7,200 +7,221 @@
 
 #include "studies/fit/dates.hpp"
 #include "studies/fit/vocabulary.hpp"
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostTitles = 100;  // rows above the names of the columns
-constexpr std::size_t kSample = 1000;     // cells by which a column is judged
+constexpr std::size_t kMaxTitleRows = 100;  // the header is searched for in this many rows
+constexpr std::size_t kSampleRows = 1000;   // approximate size of the sample of a long table
 
-bool is_time(std::string_view text) {
-  return time_of_cell(text, DecimalMark::point, 0.0) || time_of_cell(text, DecimalMark::comma, 0.0);
+bool is_duration(std::string_view text) {
+  return parse_cell_duration(text, DecimalMark::point, 0.0) ||
+         parse_cell_duration(text, DecimalMark::comma, 0.0);
 }
-bool is_figures(std::string_view text) { return is_time(text) || instants_of(text).any(); }
+bool is_duration_or_date(std::string_view text) {
+  return is_duration(text) || parse_date(text).is_valid();
+}
 
-bool is_asked_for(std::string_view name, const TableColumns& asked) {
-  const std::string word = folded(name);
-  if (word.empty()) return false;
-  for (const std::string& one : {asked.time, asked.status, asked.by, asked.repair, asked.entry}) {
-    if (folded(one) == word) return true;
+bool is_named_in_options(std::string_view name, const TableOptions& options) {
+  const std::string folded = fold_text(name);
+  if (folded.empty()) return false;
+  for (const std::string& column_name :
+       {options.time_column, options.status_column, options.group_column, options.repair_column,
+        options.entry_column}) {
+    if (fold_text(column_name) == folded) return true;
   }
   return false;
 }
 
-/// How well a row serves as names: 0 if it does not.
-int worth_as_heading(const CellTable& table, std::size_t row, const TableColumns& asked) {
-  constexpr std::size_t kMostWords = 8;  // a title has more
-  int worth = 0;
+/// Scores how likely `row` is to be the header. Returns 0 if nothing suggests that it is.
+int header_score(const CsvTable& table, std::size_t row, const TableOptions& options) {
+  constexpr std::size_t kMaxNameWords = 8;  // a longer cell is a title, not a column name
+  int score = 0;
   std::size_t filled = 0;
-  for (std::size_t c = 0; c < table.width(row); ++c) {
+  for (std::size_t c = 0; c < table.column_count(row); ++c) {
     const std::string_view name = table.cell(row, c).text;
     if (name.empty()) continue;
     ++filled;
-    if (is_figures(name)) return 0;
-    if (is_asked_for(name, asked)) {
-      worth += 10;
+    if (is_duration_or_date(name)) return 0;
+    if (is_named_in_options(name, options)) {
+      score += 10;
       continue;
     }
-    const std::vector<std::string> words = words_of(name);
-    if (words.size() > kMostWords) continue;
-    const bool of_time = rank_as(Role::life, words) > 0 || rank_as(Role::repair, words) > 0 ||
-                         rank_as(Role::begun, words) > 0;
-    if (!of_time) continue;
-    for (std::size_t r = row + 1; r < std::min(row + 6, table.rows()); ++r) {
-      const bool named = table.width(r) == table.width(row) + 1;  // R: the rows have names
-      if (!is_figures(table.cell(r, c).text) && !(named && is_figures(table.cell(r, c + 1).text))) {
+    const std::vector<std::string> words = split_folded_words(name);
+    if (words.size() > kMaxNameWords) continue;
+    const bool names_time = role_rank(ColumnRole::lifetime, words) > 0 ||
+                            role_rank(ColumnRole::repair_time, words) > 0 ||
+                            role_rank(ColumnRole::start_date, words) > 0;
+    if (!names_time) continue;
+    for (std::size_t r = row + 1; r < std::min(row + 6, table.row_count()); ++r) {
+      // R writes a row name before the first column.
+      const bool has_row_name = table.column_count(r) == table.column_count(row) + 1;
+      if (!is_duration_or_date(table.cell(r, c).text) &&
+          !(has_row_name && is_duration_or_date(table.cell(r, c + 1).text))) {
         continue;
       }
-      worth += 2;
+      score += 2;
       break;
     }
   }
-  return filled > 1 || table.width(row) == 1 ? worth : 0;
+  return filled > 1 || table.column_count(row) == 1 ? score : 0;
 }
 
-/// R writes the names of rows first, and no heading above them. Not so if a number with a decimal
-/// comma has become two cells.
-std::size_t row_names(const CellTable& table, std::size_t heading,
-                      const std::vector<std::size_t>& sample) {
-  const std::size_t width = table.width(heading);
-  const auto whole = [](const TableCell& cell) {
-    return !cell.quoted && !cell.text.empty() &&
+/// Returns 1 if each data row starts with a row name that has no header cell, as R writes them.
+/// Returns 0 otherwise, also if the extra cell comes from a number split at its decimal comma.
+std::size_t count_row_name_columns(const CsvTable& table, std::size_t header_row,
+                                   const std::vector<std::size_t>& sample_rows) {
+  const std::size_t width = table.column_count(header_row);
+  const auto is_integer = [](const CsvCell& cell) {
+    return !cell.is_quoted && !cell.text.empty() &&
            cell.text.find_first_not_of("0123456789") == std::string_view::npos;
   };
-  std::vector<bool> split(width, true);
-  for (const std::size_t r : sample) {
-    if (table.width(r) != width + 1 || table.cell(r, width).text.empty()) return 0;
+  std::vector<bool> is_split_decimal(width, true);
+  for (const std::size_t r : sample_rows) {
+    if (table.column_count(r) != width + 1 || table.cell(r, width).text.empty()) return 0;
     for (std::size_t c = 0; c < width; ++c) {
-      split[c] = split[c] && whole(table.cell(r, c)) && whole(table.cell(r, c + 1));
+      is_split_decimal[c] =
+          is_split_decimal[c] && is_integer(table.cell(r, c)) && is_integer(table.cell(r, c + 1));
     }
   }
   for (std::size_t c = 0; c < width; ++c) {
-    const std::vector<std::string> words = words_of(table.cell(heading, c).text);
-    if (split[c] && (rank_as(Role::life, words) > 0 || rank_as(Role::repair, words) > 0)) return 0;
+    const std::vector<std::string> words = split_folded_words(table.cell(header_row, c).text);
+    if (is_split_decimal[c] && (role_rank(ColumnRole::lifetime, words) > 0 ||
+                                role_rank(ColumnRole::repair_time, words) > 0))
+      return 0;
   }
-  return sample.empty() ? 0 : 1;
+  return sample_rows.empty() ? 0 : 1;
 }
 
-/// Dates may be numbers: days of a spreadsheet, or seconds or milliseconds since 1970. Below "age",
-/// or a unit that is finer than theirs, such a number is a length.
-bool is_length(const TableColumn& column, std::string_view text) {
-  auto number = number_of_cell(text, DecimalMark::point);
-  if (!number) number = number_of_cell(text, DecimalMark::comma);
+/// Returns true if a number must not be read as a date (a spreadsheet serial or a Unix timestamp):
+/// the column name implies a duration ("age"), or has a finer unit than such a date would have.
+bool is_duration_not_date(const TableColumn& column, std::string_view text) {
+  auto number = parse_cell_number(text, DecimalMark::point);
+  if (!number) number = parse_cell_number(text, DecimalMark::comma);
   if (!number) return false;
-  if (names_a_length(column.words)) return true;
-  const double step_s = *number < 1e5 ? 86400.0 : *number < 1e11 ? 1.0 : 1e-3;
-  return unit_in_name(column.name).size_s.value_or(step_s) < step_s;
+  if (is_duration_name(column.name_words)) return true;
+  const double resolution_s = *number < 1e5 ? 86400.0 : *number < 1e11 ? 1.0 : 1e-3;
+  return parse_header_unit(column.name).unit_s.value_or(resolution_s) < resolution_s;
 }
 
-/// Counts what the cells of a sample are.
-void judge(const CellTable& table, const std::vector<std::size_t>& sample, TableColumn& column) {
-  bool yes = false;
-  bool no = false;
-  std::set<std::string_view> different;
-  column.numbers_rows = true;
-  for (const std::size_t r : sample) {
-    const std::string_view text = table.cell(r, column.at).text;
-    const auto number = number_of_cell(text, DecimalMark::point);
-    column.sample.push_back(number.value_or(0.0));
-    column.numbers_rows = column.numbers_rows && number &&
-                          *number - column.sample[0] == static_cast<double>(r - sample[0]);
-    Instants& instants = column.sample_dates.emplace_back();
-    if (is_nothing(text)) continue;
-    ++column.filled;
-    different.insert(text);
-    if (!is_length(column, text)) instants = instants_of(text);
-    if (column.planned_work.empty() && mentions_planned_work(text)) column.planned_work = text;
-    const Said said = said_by(text);
-    column.times += is_time(text) ? 1 : 0;
-    column.dates += instants.any() ? 1 : 0;
-    column.dates_with_time += instants.any() && instants.with_time ? 1 : 0;
-    column.clocks += time_of_day(text) ? 1 : 0;
-    column.answers += said == Said::yes || said == Said::no ? 1 : 0;
-    column.said += said == Said::failed || said == Said::runs ? 1 : 0;
-    yes = yes || said == Said::yes;
-    no = no || said == Said::no;
-    if (said == Said::unknown && column.unknown_word.empty()) column.unknown_word = text;
+/// Fills in the counts and samples of `column` from the cells in `sample_rows`.
+void profile_column(const CsvTable& table, const std::vector<std::size_t>& sample_rows,
+                    TableColumn& column) {
+  bool has_yes = false;
+  bool has_no = false;
+  std::set<std::string_view> distinct;
+  column.is_row_number = true;
+  for (const std::size_t r : sample_rows) {
+    const std::string_view text = table.cell(r, column.cell_index).text;
+    const auto number = parse_cell_number(text, DecimalMark::point);
+    column.sample_numbers.push_back(number.value_or(0.0));
+    column.is_row_number =
+        column.is_row_number && number &&
+        *number - column.sample_numbers[0] == static_cast<double>(r - sample_rows[0]);
+    ParsedDate& parsed_date = column.sample_dates.emplace_back();
+    if (is_missing_value(text)) continue;
+    ++column.filled_count;
+    distinct.insert(text);
+    if (!is_duration_not_date(column, text)) parsed_date = parse_date(text);
+    if (column.maintenance_text.empty() && mentions_maintenance(text))
+      column.maintenance_text = text;
+    const CellMeaning meaning = classify_cell(text);
+    column.duration_count += is_duration(text) ? 1 : 0;
+    column.date_count += parsed_date.is_valid() ? 1 : 0;
+    column.datetime_count += parsed_date.is_valid() && parsed_date.has_time_of_day ? 1 : 0;
+    column.time_of_day_count += parse_time_of_day(text) ? 1 : 0;
+    column.boolean_count += meaning == CellMeaning::yes || meaning == CellMeaning::no ? 1 : 0;
+    column.status_word_count +=
+        meaning == CellMeaning::failed || meaning == CellMeaning::running ? 1 : 0;
+    has_yes = has_yes || meaning == CellMeaning::yes;
+    has_no = has_no || meaning == CellMeaning::no;
+    if (meaning == CellMeaning::unknown && column.first_unknown_word.empty())
+      column.first_unknown_word = text;
   }
-  column.numbers_rows =
-      column.numbers_rows && sample.size() > 2 && (column.sample[0] == 0 || column.sample[0] == 1);
-  column.both_answers = yes && no;
-  column.different = different.size();
+  column.is_row_number = column.is_row_number && sample_rows.size() > 2 &&
+                         (column.sample_numbers[0] == 0 || column.sample_numbers[0] == 1);
+  column.has_yes_and_no = has_yes && has_no;
+  column.distinct_count = distinct.size();
 }
 
 }  // namespace
 
-std::optional<std::size_t> heading_row(const CellTable& table, const TableColumns& asked) {
-  std::optional<std::size_t> best;
-  int most = 0;
-  const std::size_t end = std::min(table.rows(), kMostTitles);
+std::optional<std::size_t> find_header_row(const CsvTable& table, const TableOptions& options) {
+  std::optional<std::size_t> best_row;
+  int best_score = 0;
+  const std::size_t end = std::min(table.row_count(), kMaxTitleRows);
   for (std::size_t r = 0; r < end; ++r) {
-    const int worth = worth_as_heading(table, r, asked);
-    if (worth <= most) continue;
-    most = worth;
-    best = r;
+    const int score = header_score(table, r, options);
+    if (score <= best_score) continue;
+    best_score = score;
+    best_row = r;
   }
-  if (best) return best;
-  // No name is known: the first row that is as wide as what follows, and has no figures.
-  std::size_t widest = 0;
-  for (std::size_t r = 0; r < end; ++r) widest = std::max(widest, table.width(r));
+  if (best_row) return best_row;
+  // No column name was recognised: use the first full-width row without a duration or a date.
+  std::size_t max_width = 0;
+  for (std::size_t r = 0; r < end; ++r) max_width = std::max(max_width, table.column_count(r));
   for (std::size_t r = 0; r < end; ++r) {
-    bool names = table.width(r) == widest;
-    for (std::size_t c = 0; c < table.width(r) && names; ++c) {
-      names = !is_figures(table.cell(r, c).text);
+    bool is_header = table.column_count(r) == max_width;
+    for (std::size_t c = 0; c < table.column_count(r) && is_header; ++c) {
+      is_header = !is_duration_or_date(table.cell(r, c).text);
     }
-    if (names) return r;
+    if (is_header) return r;
   }
   return std::nullopt;
 }
 
-bool repeats(const CellTable& table, std::size_t heading, std::size_t row) {
-  if (table.cell(row, 0).text != table.cell(heading, 0).text) return false;
-  for (std::size_t c = 0; c < std::max(table.width(heading), table.width(row)); ++c) {
-    if (table.cell(row, c).text != table.cell(heading, c).text) return false;
+bool repeats_header(const CsvTable& table, std::size_t header_row, std::size_t row) {
+  if (table.cell(row, 0).text != table.cell(header_row, 0).text) return false;
+  for (std::size_t c = 0; c < std::max(table.column_count(header_row), table.column_count(row));
+       ++c) {
+    if (table.cell(row, c).text != table.cell(header_row, c).text) return false;
   }
   return true;
 }
 
-std::size_t end_of_table(const CellTable& table, std::size_t heading) {
-  const auto names = [&](std::size_t row) {
+std::size_t find_table_end(const CsvTable& table, std::size_t header_row) {
+  const auto count_names = [&](std::size_t row) {
     std::size_t filled = 0;
-    for (std::size_t c = 0; c < table.width(row); ++c) {
+    for (std::size_t c = 0; c < table.column_count(row); ++c) {
       const std::string_view text = table.cell(row, c).text;
-      if (is_figures(text)) return std::size_t{0};
+      if (is_duration_or_date(text)) return std::size_t{0};
       filled += text.empty() ? 0 : 1;
     }
     return filled;
   };
-  const auto has_figures = [&](std::size_t row) { return names(row) == 0; };
-  for (std::size_t r = heading + 2; r + 1 < table.rows(); ++r) {
-    // A title may stand above the names.
-    const bool apart = table.after_gap(r) || (table.after_gap(r - 1) && names(r - 1) == 1);
-    if (apart && names(r) > 1 && !repeats(table, heading, r) && has_figures(r + 1)) return r;
+  const auto is_data_row = [&](std::size_t row) { return count_names(row) == 0; };
+  for (std::size_t r = header_row + 2; r + 1 < table.row_count(); ++r) {
+    // A one-cell title may come between the empty line and the next table's header.
+    const bool is_separated =
+        table.follows_empty_line(r) || (table.follows_empty_line(r - 1) && count_names(r - 1) == 1);
+    if (is_separated && count_names(r) > 1 && !repeats_header(table, header_row, r) &&
+        is_data_row(r + 1))
+      return r;
   }
-  return table.rows();
+  return table.row_count();
 }
 
-std::vector<TableColumn> columns_below(const CellTable& table, std::size_t heading,
-                                       std::size_t end) {
+std::vector<TableColumn> profile_columns(const CsvTable& table, std::size_t header_row,
+                                         std::size_t end_row) {
   std::vector<TableColumn> columns;
-  std::vector<std::size_t> sample;
-  const std::size_t step = std::max<std::size_t>(1, (end - heading - 1) / kSample);
-  for (std::size_t r = heading + 1; r < end; r += step) {
-    const std::string_view first = table.cell(r, 0).text;
-    if (repeats(table, heading, r) || names_a_sum(first) || is_remark(first)) continue;
-    if (names_a_statistic(first) && end - r < 10) continue;
-    sample.push_back(r);
+  std::vector<std::size_t> sample_rows;
+  const std::size_t step = std::max<std::size_t>(1, (end_row - header_row - 1) / kSampleRows);
+  for (std::size_t r = header_row + 1; r < end_row; r += step) {
+    const std::string_view first_cell = table.cell(r, 0).text;
+    if (repeats_header(table, header_row, r) || is_total_label(first_cell) || is_remark(first_cell))
+      continue;
+    if (is_statistic_label(first_cell) && end_row - r < 10) continue;
+    sample_rows.push_back(r);
   }
-  const std::size_t names = row_names(table, heading, sample);
-  for (std::size_t c = 0; c < table.width(heading); ++c) {
+  const std::size_t row_name_columns = count_row_name_columns(table, header_row, sample_rows);
+  for (std::size_t c = 0; c < table.column_count(header_row); ++c) {
     TableColumn column;
-    column.at = c + names;
-    column.heading = table.cell(heading, c);
-    column.name = column.heading.text;
-    column.words = words_of(column.name);
-    judge(table, sample, column);
+    column.cell_index = c + row_name_columns;
+    column.header_cell = table.cell(header_row, c);
+    column.name = column.header_cell.text;
+    column.name_words = split_folded_words(column.name);
+    profile_column(table, sample_rows, column);
     columns.push_back(std::move(column));
   }
   return columns;

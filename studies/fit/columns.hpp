@@ -1,4 +1,4 @@
-// The columns of a table: their names, and what their cells are.
+// Finds the header row of a lifetime table, and profiles each column from a sample of its cells.
 #pragma once
 
 #include <optional>
@@ -11,56 +11,57 @@
 
 namespace nines {
 
-/// What the command line says of a table; what is empty is inferred from it.
-struct TableColumns {
-  std::string time = {};     ///< name of a column
-  std::string status = {};   ///< likewise; "none": all have ended
-  std::string by = {};       ///< a law for each value of this column; empty: one for all
-  std::string until = {};    ///< a date: what has none of removal was running then
-  std::string repair = {};   ///< column with times to repair
-  std::string failed = {};   ///< words of the status that mean a failure: "scrapped,returned"
-  std::string unit = {};     ///< of times that have none: "h", or "age=d,repair=h"
-  std::string decimal = {};  ///< "." or ","
-  std::string dates = {};    ///< "dmy", "mdy" or "ymd"
-  std::string entry = {};    ///< column with the age or date at which observation began; "none"
-  std::string periods = {};  ///< "outages" or "lifetimes": what lies between a begin and an end
+/// The options of `nines fit` that describe a table. An empty option is inferred from the data.
+struct TableOptions {
+  std::string time_column = {};
+  std::string status_column = {};  ///< "none": no lifetime is censored
+  std::string group_column = {};   ///< each value is fitted separately; empty: one group
+  std::string until_date = {};     ///< end of observation; empty: the table's last date
+  std::string repair_column = {};
+  std::string failure_words = {};  ///< comma-separated: "scrapped,returned"
+  std::string time_unit = {};      ///< for times without a unit: "h", or "age=d,repair=h"
+  std::string decimal_mark = {};   ///< "." or ","
+  std::string date_order = {};     ///< "dmy", "mdy" or "ymd"
+  std::string entry_column = {};  ///< age or date at which observation began; "none": no truncation
+  std::string period_kind = {};   ///< what start and end dates enclose: "outages" or "lifetimes"
 };
 
 struct TableColumn {
   std::string name;
-  std::vector<std::string> words;
-  TableCell heading;
-  std::size_t at = 0;  ///< where its cells stand in a row
-  // Of a sample of the cells: how many are what. One may be several.
-  std::size_t filled = 0;
-  std::size_t times = 0;
-  std::size_t dates = 0;
-  std::size_t answers = 0;          ///< yes, no, 1 or 0
-  std::size_t said = 0;             ///< "failed", "running"
-  std::size_t clocks = 0;           ///< times of a day, without a date
-  std::size_t dates_with_time = 0;  ///< of the dates
-  std::size_t different = 0;
-  bool both_answers = false;
-  bool numbers_rows = false;           ///< 1, 2, 3, …
-  std::string unknown_word;            ///< the first that is neither an answer nor known
-  std::vector<double> sample;          ///< of numbers; 0 where there is none
-  std::vector<Instants> sample_dates;  ///< of the same rows
-  std::string planned_work;            ///< the first cell that speaks of planned work
+  std::vector<std::string> name_words;
+  CsvCell header_cell;
+  std::size_t cell_index = 0;  ///< position of this column's cell in each data row
+  // Counts of the sampled cells by type. A cell may count as several types.
+  std::size_t filled_count = 0;
+  std::size_t duration_count = 0;
+  std::size_t date_count = 0;
+  std::size_t boolean_count = 0;      ///< cells with yes, no, 1 or 0
+  std::size_t status_word_count = 0;  ///< cells such as "failed" or "running"
+  std::size_t time_of_day_count = 0;  ///< cells with a time of day and no date
+  std::size_t datetime_count = 0;     ///< dates that include a time of day
+  std::size_t distinct_count = 0;
+  bool has_yes_and_no = false;
+  bool is_row_number = false;            ///< the cells count up from 0 or 1
+  std::string first_unknown_word;        ///< first cell that is neither a boolean nor a status word
+  std::vector<double> sample_numbers;    ///< one per sampled row; 0 if the cell is not a number
+  std::vector<ParsedDate> sample_dates;  ///< one per sampled row
+  std::string maintenance_text;          ///< first cell that mentions planned maintenance, if any
 
-  bool has_times() const { return filled > 0 && 2 * times >= filled && 2 * dates < filled; }
-  bool has_dates() const { return filled > 0 && 2 * dates >= filled; }
-  bool has_answers() const { return filled > 0 && answers == filled; }
+  bool has_durations() const {
+    return filled_count > 0 && 2 * duration_count >= filled_count && 2 * date_count < filled_count;
+  }
+  bool has_dates() const { return filled_count > 0 && 2 * date_count >= filled_count; }
+  bool is_boolean() const { return filled_count > 0 && boolean_count == filled_count; }
 };
 
-/// The row with the names of the columns; nothing if no row can be it.
-std::optional<std::size_t> heading_row(const CellTable& table, const TableColumns& asked);
+/// Returns the row that holds the column names, or nullopt if no row qualifies.
+std::optional<std::size_t> find_header_row(const CsvTable& table, const TableOptions& options);
 
-/// The row behind the table: below an empty line another one may begin, with other names.
-std::size_t end_of_table(const CellTable& table, std::size_t heading);
-/// Whether a row repeats the names of the columns.
-bool repeats(const CellTable& table, std::size_t heading, std::size_t row);
+/// Returns one past the table's last row. A different header after an empty line ends the table.
+std::size_t find_table_end(const CsvTable& table, std::size_t header_row);
+bool repeats_header(const CsvTable& table, std::size_t header_row, std::size_t row);
 
-std::vector<TableColumn> columns_below(const CellTable& table, std::size_t heading,
-                                       std::size_t end);
+std::vector<TableColumn> profile_columns(const CsvTable& table, std::size_t header_row,
+                                         std::size_t end_row);
 
 }  // namespace nines

@@ -8,14 +8,14 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kDayOfDate_s = 86400.0;
-/// Days since 1970.
-std::optional<double> days_of(int year, int month, int day) {
+constexpr double kCalendarDay_s = 86400.0;
+/// Returns the days since 1970-01-01, or nullopt for an invalid date or a year before 1800.
+std::optional<double> days_since_epoch(int year, int month, int day) {
   if (year < 1800 || month < 1 || month > 12 || day < 1 || day > 31) return std::nullopt;
   const std::chrono::year_month_day date{std::chrono::year(year),
                                          std::chrono::month(static_cast<unsigned>(month)),
@@ -24,8 +24,8 @@ std::optional<double> days_of(int year, int month, int day) {
   return std::chrono::sys_days(date).time_since_epoch().count();
 }
 
-/// English and German names, from three letters on; 0: it is none.
-int month_called(const std::string& word) {
+/// Returns 1 to 12 for an English or German month name, or its first 3 or more letters; else 0.
+int month_from_name(const std::string& word) {
   constexpr std::array<std::array<const char*, 4>, 12> kNames{{{"january", "januar", "jaenner", ""},
                                                                {"february", "februar", "", ""},
                                                                {"march", "maerz", "mrz", ""},
@@ -47,8 +47,9 @@ int month_called(const std::string& word) {
   return 0;
 }
 
-/// Hours from UTC of zones that daylight saving time may mix in one table.
-std::optional<double> zone_called(const std::string& word) {
+/// Looks up a time zone abbreviation. Offsets matter because a table may mix summer and winter
+/// time.
+std::optional<double> utc_offset_hours(const std::string& word) {
   constexpr std::array<std::pair<const char*, double>, 22> kZones{
       {{"z", 0},    {"utc", 0},  {"gmt", 0},  {"wet", 0},  {"bst", 1},  {"cet", 1},
        {"mez", 1},  {"west", 1}, {"cest", 2}, {"mesz", 2}, {"eet", 2},  {"eest", 3},
@@ -60,7 +61,7 @@ std::optional<double> zone_called(const std::string& word) {
   return std::nullopt;
 }
 
-bool says_nothing(const std::string& word) {
+bool is_filler_word(const std::string& word) {
   constexpr std::array kWords{
       "t",      "st",     "nd",  "rd",  "th",     "of",     "at",     "um",     "uhr",
       "den",    "der",    "am",  "on",  "the",    "년",     "월",     "일",     "mon",
@@ -71,230 +72,240 @@ bool says_nothing(const std::string& word) {
   return word.ends_with("day") || word.ends_with("tag") || word == "mittwoch";
 }
 
-class DateReader {
+class DateParser {
  public:
-  explicit DateReader(std::string_view text) : text_(text) {}
+  explicit DateParser(std::string_view text) : text_(text) {}
 
-  std::optional<double> read_clock() {
-    if (!scan() || count_ > 0 || !clocked_ || stamp_ || month_ > 0) return std::nullopt;
-    return clock_s();
+  std::optional<double> parse_time_only() {
+    if (!scan_text() || field_count_ > 0 || !has_time_of_day_ || timestamp_s_ || month_ > 0)
+      return std::nullopt;
+    return time_of_day_s();
   }
 
-  Instants read() {
-    Instants instants;
-    if (!scan() || count_ > 3 || (count_ == 0 && !stamp_)) return instants;
-    const double of_day_s = clock_s();
-    instants.with_time = clocked_;
-    for (std::size_t i = 0; i < kDateOrders; ++i) {
-      const auto days = stamp_ ? std::nullopt : days_by(static_cast<DateOrder>(i));
-      if (days) instants.by_order[i] = *days * kDayOfDate_s + of_day_s - 3600.0 * zone_h_;
-      if (stamp_) instants.by_order[i] = stamp_;
+  ParsedDate parse() {
+    ParsedDate date;
+    if (!scan_text() || field_count_ > 3 || (field_count_ == 0 && !timestamp_s_)) return date;
+    const double since_midnight_s = time_of_day_s();
+    date.has_time_of_day = has_time_of_day_;
+    for (std::size_t i = 0; i < kDateOrderCount; ++i) {
+      const auto days = timestamp_s_ ? std::nullopt : days_in_order(static_cast<DateOrder>(i));
+      if (days)
+        date.unix_time_s[i] = *days * kCalendarDay_s + since_midnight_s - 3600.0 * utc_offset_h_;
+      if (timestamp_s_) date.unix_time_s[i] = timestamp_s_;
     }
-    return instants;
+    return date;
   }
 
  private:
-  enum class Half : unsigned char { none, before_noon, after_noon };
-  struct Figures {
+  enum class Meridiem : unsigned char { none, am, pm };
+  struct DateField {
     int value = 0;
-    int digits = 0;
+    int digit_count = 0;
   };
 
-  double clock_s() const {
+  double time_of_day_s() const {
     const int hour =
-        half_ == Half::none ? hour_ : hour_ % 12 + (half_ == Half::after_noon ? 12 : 0);
+        meridiem_ == Meridiem::none ? hour_ : hour_ % 12 + (meridiem_ == Meridiem::pm ? 12 : 0);
     return 3600.0 * hour + 60.0 * minute_ + second_;
   }
 
-  bool is_figure(std::size_t at) const {
-    return at < text_.size() && text_[at] >= '0' && text_[at] <= '9';
+  bool is_digit_at(std::size_t pos) const {
+    return pos < text_.size() && text_[pos] >= '0' && text_[pos] <= '9';
   }
 
-  bool scan() {
-    while (at_ < text_.size()) {
-      const char c = text_[at_];
-      if (is_figure(at_)) {
-        if (!take_figures()) return false;
+  bool scan_text() {
+    while (pos_ < text_.size()) {
+      const char c = text_[pos_];
+      if (is_digit_at(pos_)) {
+        if (!consume_number()) return false;
       } else if (std::string_view(" -/.,").find(c) != std::string_view::npos) {
-        if (clocked_ && c == '-' && is_figure(at_ + 1) && !take_offset(-1.0)) return false;
-        if (count_ == 0 && c != ' ' && !clocked_) return false;
-        if (count_ == 1 && c == '.') dotted_ = true;
-        if (at_ < text_.size() && text_[at_] == c) ++at_;
-      } else if (c == '+' && clocked_) {
-        if (!take_offset(1.0)) return false;
-      } else if (!take_word()) {
+        if (has_time_of_day_ && c == '-' && is_digit_at(pos_ + 1) && !consume_utc_offset(-1.0))
+          return false;
+        if (field_count_ == 0 && c != ' ' && !has_time_of_day_) return false;
+        if (field_count_ == 1 && c == '.') has_dot_separator_ = true;
+        if (pos_ < text_.size() && text_[pos_] == c) ++pos_;
+      } else if (c == '+' && has_time_of_day_) {
+        if (!consume_utc_offset(1.0)) return false;
+      } else if (!consume_word()) {
         return false;
       }
     }
     return true;
   }
 
-  bool take_figures() {
-    const std::size_t begin = at_;
+  bool consume_number() {
+    const std::size_t begin = pos_;
     double value = 0.0;
-    while (is_figure(at_)) value = 10 * value + (text_[at_++] - '0');
-    const std::size_t digits = at_ - begin;
-    if (at_ < text_.size() && text_[at_] == ':' && !clocked_ && digits <= 2) {
-      return take_clock(static_cast<int>(value));
+    while (is_digit_at(pos_)) value = 10 * value + (text_[pos_++] - '0');
+    const std::size_t digit_count = pos_ - begin;
+    if (pos_ < text_.size() && text_[pos_] == ':' && !has_time_of_day_ && digit_count <= 2) {
+      return consume_time_of_day(static_cast<int>(value));
     }
-    if (digits == 8 && count_ == 0) {  // 20240301
+    if (digit_count == 8 && field_count_ == 0) {  // compact date, such as 20240301
       const int date = static_cast<int>(value);
-      parts_ = {{{date / 10000, 4}, {date / 100 % 100, 2}, {date % 100, 2}, {}}};
-      count_ = 3;
+      fields_ = {{{date / 10000, 4}, {date / 100 % 100, 2}, {date % 100, 2}, {}}};
+      field_count_ = 3;
       return true;
     }
-    if (digits > 4 && count_ == 0) return take_stamp(value, digits);
-    if (count_ == parts_.size() || digits > 4) return false;
-    parts_[count_++] = {static_cast<int>(value), static_cast<int>(digits)};
+    if (digit_count > 4 && field_count_ == 0) return consume_timestamp(value, digit_count);
+    if (field_count_ == fields_.size() || digit_count > 4) return false;
+    fields_[field_count_++] = {static_cast<int>(value), static_cast<int>(digit_count)};
     return true;
   }
 
-  /// Numbers without parts: days since 1899-12-30 of a spreadsheet, or seconds since 1970.
-  bool take_stamp(double value, std::size_t digits) {
-    if (at_ < text_.size() && (text_[at_] == '.' || text_[at_] == ',')) {
-      double part = 0.1;
-      for (++at_; is_figure(at_); ++at_, part /= 10) value += part * (text_[at_] - '0');
-      clocked_ = true;
+  /// Reads a spreadsheet serial date (days since 1899-12-30), or a Unix timestamp in s or ms.
+  bool consume_timestamp(double value, std::size_t digit_count) {
+    if (pos_ < text_.size() && (text_[pos_] == '.' || text_[pos_] == ',')) {
+      double place_value = 0.1;
+      for (++pos_; is_digit_at(pos_); ++pos_, place_value /= 10)
+        value += place_value * (text_[pos_] - '0');
+      has_time_of_day_ = true;
     }
-    if (at_ < text_.size()) return false;
-    if (digits == 5 && value >= 20000 && value < 80000) {
-      stamp_ = std::round((value - 25569.0) * kDayOfDate_s);
-    } else if (digits == 10 && value < 4.2e9) {
-      stamp_ = value;
-      clocked_ = true;
-    } else if (digits == 13 && value < 4.2e12) {
-      stamp_ = value / 1000.0;
-      clocked_ = true;
+    if (pos_ < text_.size()) return false;
+    if (digit_count == 5 && value >= 20000 && value < 80000) {
+      timestamp_s_ = std::round((value - 25569.0) * kCalendarDay_s);
+    } else if (digit_count == 10 && value < 4.2e9) {
+      timestamp_s_ = value;
+      has_time_of_day_ = true;
+    } else if (digit_count == 13 && value < 4.2e12) {
+      timestamp_s_ = value / 1000.0;
+      has_time_of_day_ = true;
     }
-    return stamp_.has_value();
+    return timestamp_s_.has_value();
   }
 
-  int two_figures() {
+  int consume_two_digits() {
     int value = 0;
-    for (int i = 0; i < 2 && is_figure(at_); ++i) value = 10 * value + (text_[at_++] - '0');
+    for (int i = 0; i < 2 && is_digit_at(pos_); ++i) value = 10 * value + (text_[pos_++] - '0');
     return value;
   }
 
-  bool take_clock(int hour) {
+  bool consume_time_of_day(int hour) {
     hour_ = hour;
-    clocked_ = true;
-    ++at_;
-    minute_ = two_figures();
-    if (at_ < text_.size() && text_[at_] == ':') {
-      ++at_;
-      second_ = two_figures();
-      if (at_ + 1 < text_.size() && (text_[at_] == '.' || text_[at_] == ',') &&
-          is_figure(at_ + 1)) {
-        double part = 0.1;
-        for (++at_; is_figure(at_); ++at_, part /= 10) second_ += part * (text_[at_] - '0');
+    has_time_of_day_ = true;
+    ++pos_;
+    minute_ = consume_two_digits();
+    if (pos_ < text_.size() && text_[pos_] == ':') {
+      ++pos_;
+      second_ = consume_two_digits();
+      if (pos_ + 1 < text_.size() && (text_[pos_] == '.' || text_[pos_] == ',') &&
+          is_digit_at(pos_ + 1)) {
+        double place_value = 0.1;
+        for (++pos_; is_digit_at(pos_); ++pos_, place_value /= 10)
+          second_ += place_value * (text_[pos_] - '0');
       }
     }
     return hour_ <= 24 && minute_ < 60 && second_ < 61;
   }
 
-  /// "+09:00", "-0500", "+00".
-  bool take_offset(double sign) {
-    ++at_;
-    const int hours = two_figures();
-    if (at_ < text_.size() && text_[at_] == ':') ++at_;
-    zone_h_ = sign * (hours + two_figures() / 60.0);
+  /// Reads an offset such as "+09:00", "-0500" or "+00". Returns false if it is out of range.
+  bool consume_utc_offset(double sign) {
+    ++pos_;
+    const int hours = consume_two_digits();
+    if (pos_ < text_.size() && text_[pos_] == ':') ++pos_;
+    utc_offset_h_ = sign * (hours + consume_two_digits() / 60.0);
     return hours <= 14;
   }
 
-  bool take_word() {
-    const std::size_t begin = at_;
-    while (at_ < text_.size() && !is_figure(at_) &&
-           std::string_view(" -/.,:+").find(text_[at_]) == std::string_view::npos) {
-      ++at_;
+  bool consume_word() {
+    const std::size_t begin = pos_;
+    while (pos_ < text_.size() && !is_digit_at(pos_) &&
+           std::string_view(" -/.,:+").find(text_[pos_]) == std::string_view::npos) {
+      ++pos_;
     }
-    if (at_ == begin) return false;
-    const std::string word = folded(text_.substr(begin, at_ - begin));
-    // "p.m." comes in two pieces.
-    if (clocked_ && (word == "p" || word == "a")) {
-      half_ = word == "p" ? Half::after_noon : Half::before_noon;
+    if (pos_ == begin) return false;
+    const std::string word = fold_text(text_.substr(begin, pos_ - begin));
+    // "a.m." and "p.m." arrive as two words, because '.' is a separator.
+    if (has_time_of_day_ && (word == "p" || word == "a")) {
+      meridiem_ = word == "p" ? Meridiem::pm : Meridiem::am;
       return true;
     }
-    if (word == "m" && half_ != Half::none) return true;
-    if (word == "pm" || word == "오후") half_ = Half::after_noon;
-    if ((word == "am" && clocked_) || word == "오전") half_ = Half::before_noon;
-    if (half_ != Half::none && (word.size() == 2 || word.starts_with("오"))) return true;
-    if (word == "시" || word == "분" || word == "초") return take_korean_clock(word);
-    if (const int month = month_called(word); month > 0 && month_ == 0) {
+    if (word == "m" && meridiem_ != Meridiem::none) return true;
+    if (word == "pm" || word == "오후") meridiem_ = Meridiem::pm;
+    if ((word == "am" && has_time_of_day_) || word == "오전") meridiem_ = Meridiem::am;
+    if (meridiem_ != Meridiem::none && (word.size() == 2 || word.starts_with("오"))) return true;
+    if (word == "시" || word == "분" || word == "초") return apply_korean_time_unit(word);
+    if (const int month = month_from_name(word); month > 0 && month_ == 0) {
       month_ = month;
       return true;
     }
-    if (clocked_) {
-      if (const auto zone = zone_called(word)) {
-        zone_h_ = *zone;
+    if (has_time_of_day_) {
+      if (const auto zone = utc_offset_hours(word)) {
+        utc_offset_h_ = *zone;
         return true;
       }
     }
-    return says_nothing(word);
+    return is_filler_word(word);
   }
 
-  /// "23시 30분": the number before the word is no part of the date.
-  bool take_korean_clock(const std::string& word) {
-    if (count_ == 0) return false;
-    const int value = parts_[--count_].value;
-    clocked_ = true;
+  /// Turns the last date field into the hour, minute or second that `word` names: "23시 30분".
+  bool apply_korean_time_unit(const std::string& word) {
+    if (field_count_ == 0) return false;
+    const int value = fields_[--field_count_].value;
+    has_time_of_day_ = true;
     if (word == "시") hour_ = value;
     if (word == "분") minute_ = value;
     if (word == "초") second_ = value;
     return true;
   }
 
-  static int full_year(const Figures& year) {
-    // As spreadsheets do.
-    return year.digits > 2 ? year.value : year.value + (year.value < 70 ? 2000 : 1900);
+  static int four_digit_year(const DateField& year) {
+    // As in spreadsheets, two-digit years fall in a fixed window, here 1970 to 2069.
+    return year.digit_count > 2 ? year.value : year.value + (year.value < 70 ? 2000 : 1900);
   }
 
-  std::optional<double> days_by(DateOrder order) const {
+  std::optional<double> days_in_order(DateOrder order) const {
     if (month_ > 0) {
-      if (count_ != 2) return std::nullopt;
-      const bool first = parts_[0].digits == 4;
-      const Figures& year = parts_[first ? 0 : 1];
-      const Figures& day = parts_[first ? 1 : 0];
-      return year.digits < 2 ? std::nullopt : days_of(full_year(year), month_, day.value);
+      if (field_count_ != 2) return std::nullopt;
+      const bool is_year_first = fields_[0].digit_count == 4;
+      const DateField& year = fields_[is_year_first ? 0 : 1];
+      const DateField& day = fields_[is_year_first ? 1 : 0];
+      return year.digit_count < 2 ? std::nullopt
+                                  : days_since_epoch(four_digit_year(year), month_, day.value);
     }
-    if (count_ != 3) return std::nullopt;
-    const Figures& a = parts_[0];
-    const Figures& b = parts_[1];
-    const Figures& c = parts_[2];
-    if (a.digits == 4) return days_of(a.value, b.value, c.value);
+    if (field_count_ != 3) return std::nullopt;
+    const DateField& a = fields_[0];
+    const DateField& b = fields_[1];
+    const DateField& c = fields_[2];
+    if (a.digit_count == 4) return days_since_epoch(a.value, b.value, c.value);
     if (order == DateOrder::year_first) {
-      return a.digits == 2 && c.digits <= 2 ? days_of(full_year(a), b.value, c.value)
-                                            : std::nullopt;
+      return a.digit_count == 2 && c.digit_count <= 2
+                 ? days_since_epoch(four_digit_year(a), b.value, c.value)
+                 : std::nullopt;
     }
-    if (c.digits != 2 && c.digits != 4) return std::nullopt;
-    // Nobody writes the month first with full stops.
+    if (c.digit_count != 2 && c.digit_count != 4) return std::nullopt;
+    // A date with dots, such as 1.3.2024, never has the month first.
     if (order == DateOrder::month_first) {
-      return dotted_ ? std::nullopt : days_of(full_year(c), a.value, b.value);
+      return has_dot_separator_ ? std::nullopt
+                                : days_since_epoch(four_digit_year(c), a.value, b.value);
     }
-    return days_of(full_year(c), b.value, a.value);
+    return days_since_epoch(four_digit_year(c), b.value, a.value);
   }
 
   std::string_view text_;
-  std::size_t at_ = 0;
-  std::array<Figures, 4> parts_{};  ///< the fourth: an hour before its word
-  std::size_t count_ = 0;
+  std::size_t pos_ = 0;
+  std::array<DateField, 4> fields_{};  ///< the fourth briefly holds a Korean hour, minute or second
+  std::size_t field_count_ = 0;
   int month_ = 0;
   int hour_ = 0;
   int minute_ = 0;
   double second_ = 0.0;
-  double zone_h_ = 0.0;
-  bool clocked_ = false;
-  Half half_ = Half::none;
-  bool dotted_ = false;
-  std::optional<double> stamp_;
+  double utc_offset_h_ = 0.0;
+  bool has_time_of_day_ = false;
+  Meridiem meridiem_ = Meridiem::none;
+  bool has_dot_separator_ = false;
+  std::optional<double> timestamp_s_;
 };
 
 }  // namespace
 
-Instants instants_of(std::string_view text) { return DateReader(text).read(); }
-std::optional<double> time_of_day(std::string_view text) { return DateReader(text).read_clock(); }
+ParsedDate parse_date(std::string_view text) { return DateParser(text).parse(); }
+std::optional<double> parse_time_of_day(std::string_view text) {
+  return DateParser(text).parse_time_only();
+}
 
-std::string spelled_date(double seconds) {
-  const std::tm date = fmt::gmtime(static_cast<std::time_t>(std::floor(seconds)));
+std::string format_long_date(double unix_s) {
+  const std::tm date = fmt::gmtime(static_cast<std::time_t>(std::floor(unix_s)));
   return fmt::format("{} {:%B %Y}", date.tm_mday, date);
 }
 

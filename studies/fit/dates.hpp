@@ -1,4 +1,4 @@
-// Dates as people, spreadsheets and databases write them.
+// Parses dates and times of day in the formats that people, spreadsheets and databases use.
 #pragma once
 
 #include <array>
@@ -8,29 +8,29 @@
 
 namespace nines {
 
-/// What comes first where a date is three figures.
+/// The order of the fields in an all-numeric date such as 3/4/24.
 enum class DateOrder : unsigned char { year_first, day_first, month_first };
-constexpr std::size_t kDateOrders = 3;
+constexpr std::size_t kDateOrderCount = 3;
 
-/// Seconds since 1970 by each order; nothing where it is no date by that order.
-struct Instants {
-  std::array<std::optional<double>, kDateOrders> by_order;
-  bool with_time = false;  ///< has a time of day
+/// A date as Unix time under each `DateOrder`; nullopt where that order gives no valid date.
+struct ParsedDate {
+  std::array<std::optional<double>, kDateOrderCount> unix_time_s;
+  bool has_time_of_day = false;
 
-  std::optional<double> by(DateOrder order) const {
-    return by_order[static_cast<std::size_t>(order)];
+  std::optional<double> in_order(DateOrder order) const {
+    return unix_time_s[static_cast<std::size_t>(order)];
   }
-  bool any() const { return by_order[0] || by_order[1] || by_order[2]; }
+  bool is_valid() const { return unix_time_s[0] || unix_time_s[1] || unix_time_s[2]; }
 };
 
-/// 2024-03-01, 1.3.2024 23:30, 3/1/24 11:30 PM, 1 March 2024, 2024년 3월 1일, 2024-03-01T12:00:00Z,
-/// a spreadsheet's number of days, or seconds since 1970.
-Instants instants_of(std::string_view text);
+/// Parses formats such as 2024-03-01, 1.3.2024 23:30, 3/1/24 11:30 PM, 1 March 2024, 2024년 3월 1일
+/// and 2024-03-01T12:00:00Z, as well as spreadsheet serial dates and Unix timestamps.
+ParsedDate parse_date(std::string_view text);
 
-/// Seconds since midnight of a time without a date: 23:30, 8:00 PM.
-std::optional<double> time_of_day(std::string_view text);
+/// Parses a time without a date, such as 23:30 or 8:00 PM. Returns seconds since midnight.
+std::optional<double> parse_time_of_day(std::string_view text);
 
-/// "1 March 2024": for questions.
-std::string spelled_date(double seconds);
+/// Formats a Unix time as an unambiguous date for messages: "1 March 2024".
+std::string format_long_date(double unix_s);
 
 }  // namespace nines

@@ -13,352 +13,381 @@
 #include <boost/math/tools/minima.hpp>
 #include <boost/math/tools/toms748_solve.hpp>
 
-#include "studies/fit/written.hpp"
+#include "studies/fit/format.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kLeast = -1e300;  // of a logarithm that a double does not hold
+constexpr double kLogZero = -1e300;  // finite stand-in for log(0)
 
-/// Lives as a likelihood needs them: of those that ended their sums, the others by their times.
-struct Observed {
-  struct Times {
+/// The sums and binned times from which the log-likelihood of every family is computed.
+struct LifetimeSummary {
+  struct TimeBin {
     double time_s = 0.0;
     double log_time = 0.0;
     double count = 0.0;
   };
-  double ended = 0.0;
-  double sum_s = 0.0;    ///< of all
-  double ended_s = 0.0;  ///< of those that ended, as the two below
-  double logs = 0.0;
-  double squared_logs = 0.0;
-  std::vector<Times> all;
-  std::vector<Times> running;
-  std::vector<Times> entries;  ///< ages above 0 at which observation began
-  double entries_s = 0.0;      ///< their sum
+  double event_count = 0.0;
+  double total_time_s = 0.0;  ///< sum of all lifetimes, censored or not
+  double event_time_sum_s = 0.0;
+  double event_log_sum = 0.0;
+  double event_log_square_sum = 0.0;
+  std::vector<TimeBin> all_bins;
+  std::vector<TimeBin> censored_bins;
+  std::vector<TimeBin> entry_bins;  ///< ages at entry of the left-truncated lifetimes
+  double entry_sum_s = 0.0;
 };
 
-/// Equal times are taken together and, of many, those that are nearly equal: so near that the
-/// likelihood changes by less than a hundredth.
-std::vector<Observed::Times> together(std::vector<double> times_s) {
-  constexpr std::size_t kFew = 2000;
+/// Merges equal times into bins. In a large sample, also merges times that are so close that the
+/// log-likelihood changes by less than 0.01.
+std::vector<LifetimeSummary::TimeBin> bin_times(std::vector<double> times_s) {
+  constexpr std::size_t kMaxUnbinned = 2000;
   std::sort(times_s.begin(), times_s.end());
-  const double near =
-      times_s.size() <= kFew ? 1.0 : 1.0 + std::sqrt(0.24 / static_cast<double>(times_s.size()));
-  std::vector<Observed::Times> together;
-  double first_s = -1.0;
+  const double max_ratio = times_s.size() <= kMaxUnbinned
+                               ? 1.0
+                               : 1.0 + std::sqrt(0.24 / static_cast<double>(times_s.size()));
+  std::vector<LifetimeSummary::TimeBin> bins;
+  double bin_start_s = -1.0;
   for (const double time_s : times_s) {
-    if (time_s > first_s * near || together.empty()) {
-      together.emplace_back();
-      first_s = time_s;
+    if (time_s > bin_start_s * max_ratio || bins.empty()) {
+      bins.emplace_back();
+      bin_start_s = time_s;
     }
-    together.back().time_s += time_s;
-    together.back().count += 1.0;
+    bins.back().time_s += time_s;
+    bins.back().count += 1.0;
   }
-  for (Observed::Times& times : together) {
-    times.time_s /= times.count;
-    times.log_time = std::log(times.time_s);
+  for (LifetimeSummary::TimeBin& bin : bins) {
+    bin.time_s /= bin.count;
+    bin.log_time = std::log(bin.time_s);
   }
-  return together;
+  return bins;
 }
 
-Observed observed(const std::vector<Lifetime>& lives) {
-  Observed all;
-  std::vector<double> times_s, running_s, entries_s;
-  for (const Lifetime& life : lives) {
-    all.sum_s += life.time_s;
-    times_s.push_back(life.time_s);
-    all.entries_s += life.entry_s;
-    if (life.entry_s > 0) entries_s.push_back(life.entry_s);
-    if (!life.ended) {
-      running_s.push_back(life.time_s);
+LifetimeSummary summarize_lifetimes(const std::vector<Lifetime>& lifetimes) {
+  LifetimeSummary summary;
+  std::vector<double> times_s, censored_s, entries_s;
+  for (const Lifetime& lifetime : lifetimes) {
+    summary.total_time_s += lifetime.time_s;
+    times_s.push_back(lifetime.time_s);
+    summary.entry_sum_s += lifetime.entry_s;
+    if (lifetime.entry_s > 0) entries_s.push_back(lifetime.entry_s);
+    if (!lifetime.is_uncensored) {
+      censored_s.push_back(lifetime.time_s);
       continue;
     }
-    const double log_time = std::log(life.time_s);
-    all.ended += 1.0;
-    all.ended_s += life.time_s;
-    all.logs += log_time;
-    all.squared_logs += log_time * log_time;
+    const double log_time = std::log(lifetime.time_s);
+    summary.event_count += 1.0;
+    summary.event_time_sum_s += lifetime.time_s;
+    summary.event_log_sum += log_time;
+    summary.event_log_square_sum += log_time * log_time;
   }
-  all.all = together(std::move(times_s));
-  all.running = together(std::move(running_s));
-  all.entries = together(std::move(entries_s));
-  return all;
+  summary.all_bins = bin_times(std::move(times_s));
+  summary.censored_bins = bin_times(std::move(censored_s));
+  summary.entry_bins = bin_times(std::move(entries_s));
+  return summary;
 }
 
-/// A family by its mean and, where it has one, its form. Both are sought on their logarithms.
-struct Family {
+/// A family of distributions with a mean and an optional shape. Both are optimised on a log scale.
+struct DistributionFamily {
   const char* name;
-  const char* form;  ///< none: the mean says all
-  double (*log_likelihood)(const Observed& lives, double mean, double form);
-  LawPtr (*law)(double mean, double form);
+  const char* shape_name;  ///< null: the mean is the only parameter
+  double (*log_likelihood)(const LifetimeSummary& summary, double mean, double shape);
+  DistributionPtr (*make_distribution)(double mean, double shape);
 };
 
-/// Not in long doubles, which take four times as long.
-using InDoubles = boost::math::policies::policy<boost::math::policies::promote_double<false>>;
+/// Stops Boost from computing in long double, which takes four times as long.
+using NoPromotionPolicy =
+    boost::math::policies::policy<boost::math::policies::promote_double<false>>;
 
-double log_of(double x) { return x > 0 ? std::log(x) : kLeast; }
+double safe_log(double x) { return x > 0 ? std::log(x) : kLogZero; }
 
-/// log P(Z > z) of a normal Z, also where the probability is too small for a double.
-double log_normal_tail(double z) {
-  if (z < 30.0) return log_of(0.5 * std::erfc(z * M_SQRT1_2));
+/// Returns log P(Z > z) for a standard normal Z, even where the probability underflows a double.
+double log_standard_normal_tail(double z) {
+  if (z < 30.0) return safe_log(0.5 * std::erfc(z * M_SQRT1_2));
   return -0.5 * z * z - std::log(z * std::sqrt(2.0 * M_PI));
 }
 
-/// log P(X > x) of a gamma X with scale 1; far out by the first terms of its asymptotic series
-/// (Abramowitz and Stegun, 6.5.32).
+/// Returns log P(X > x) for a gamma variable X with scale 1. The far tail uses the first terms of
+/// the asymptotic series (Abramowitz and Stegun, 6.5.32).
 double log_gamma_tail(double shape, double x) {
-  const double tail = boost::math::gamma_q(shape, x, InDoubles());
+  const double tail = boost::math::gamma_q(shape, x, NoPromotionPolicy());
   if (tail > 1e-300) return std::log(tail);
   return (shape - 1.0) * std::log(x) - x - std::lgamma(shape) + std::log1p((shape - 1.0) / x);
 }
 
-/// Returns the sum of `log_survival` over times.
-double sum_over(const std::vector<Observed::Times>& all, const auto& log_survival) {
+/// Returns the sum of `log_survival` over the bins, weighted by their counts.
+double sum_over_bins(const std::vector<LifetimeSummary::TimeBin>& bins, const auto& log_survival) {
   double sum = 0.0;
-  for (const Observed::Times& times : all) sum += times.count * log_survival(times);
+  for (const LifetimeSummary::TimeBin& bin : bins) sum += bin.count * log_survival(bin);
   return sum;
 }
 
 double weibull_scale(double mean, double shape) { return mean / std::tgamma(1.0 + 1.0 / shape); }
 double lognormal_median(double mean, double sigma) { return mean * std::exp(-0.5 * sigma * sigma); }
 
-const Family kFamilies[] = {
+const DistributionFamily kFamilies[] = {
     {"exponential", nullptr,
-     [](const Observed& lives, double mean, double) {
-       return -lives.ended * std::log(mean) - (lives.sum_s - lives.entries_s) / mean;
+     [](const LifetimeSummary& summary, double mean, double) {
+       return -summary.event_count * std::log(mean) -
+              (summary.total_time_s - summary.entry_sum_s) / mean;
      },
      [](double mean, double) { return exponential(mean); }},
     {"weibull", "shape",
-     [](const Observed& lives, double mean, double shape) {
+     [](const LifetimeSummary& summary, double mean, double shape) {
        const double log_scale = std::log(weibull_scale(mean, shape));
-       const auto log_survival = [&](const Observed::Times& at) {
-         return -std::exp(shape * (at.log_time - log_scale));
+       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+         return -std::exp(shape * (bin.log_time - log_scale));
        };
-       return lives.ended * (std::log(shape) - shape * log_scale) + (shape - 1.0) * lives.logs +
-              sum_over(lives.all, log_survival) - sum_over(lives.entries, log_survival);
+       return summary.event_count * (std::log(shape) - shape * log_scale) +
+              (shape - 1.0) * summary.event_log_sum +
+              sum_over_bins(summary.all_bins, log_survival) -
+              sum_over_bins(summary.entry_bins, log_survival);
      },
      [](double mean, double shape) { return weibull(shape, weibull_scale(mean, shape)); }},
     {"gamma", "shape",
-     [](const Observed& lives, double mean, double shape) {
+     [](const LifetimeSummary& summary, double mean, double shape) {
        const double scale = mean / shape;
-       const auto log_survival = [&](const Observed::Times& at) {
-         return log_gamma_tail(shape, at.time_s / scale);
+       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+         return log_gamma_tail(shape, bin.time_s / scale);
        };
-       return (shape - 1.0) * lives.logs - lives.ended_s / scale -
-              lives.ended * (shape * std::log(scale) + std::lgamma(shape)) +
-              sum_over(lives.running, log_survival) - sum_over(lives.entries, log_survival);
+       return (shape - 1.0) * summary.event_log_sum - summary.event_time_sum_s / scale -
+              summary.event_count * (shape * std::log(scale) + std::lgamma(shape)) +
+              sum_over_bins(summary.censored_bins, log_survival) -
+              sum_over_bins(summary.entry_bins, log_survival);
      },
-     [](double mean, double shape) { return gamma_law(shape, mean / shape); }},
+     [](double mean, double shape) { return gamma_distribution(shape, mean / shape); }},
     {"lognormal", "sigma",
-     [](const Observed& lives, double mean, double sigma) {
-       const double middle = std::log(lognormal_median(mean, sigma));
-       const double squares =
-           lives.squared_logs - 2.0 * middle * lives.logs + middle * middle * lives.ended;
-       const auto log_survival = [&](const Observed::Times& at) {
-         return log_normal_tail((at.log_time - middle) / sigma);
+     [](const LifetimeSummary& summary, double mean, double sigma) {
+       const double mu = std::log(lognormal_median(mean, sigma));
+       const double squared_deviations = summary.event_log_square_sum -
+                                         2.0 * mu * summary.event_log_sum +
+                                         mu * mu * summary.event_count;
+       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+         return log_standard_normal_tail((bin.log_time - mu) / sigma);
        };
-       return -0.5 * squares / (sigma * sigma) - lives.logs -
-              lives.ended * std::log(sigma * std::sqrt(2.0 * M_PI)) +
-              sum_over(lives.running, log_survival) - sum_over(lives.entries, log_survival);
+       return -0.5 * squared_deviations / (sigma * sigma) - summary.event_log_sum -
+              summary.event_count * std::log(sigma * std::sqrt(2.0 * M_PI)) +
+              sum_over_bins(summary.censored_bins, log_survival) -
+              sum_over_bins(summary.entry_bins, log_survival);
      },
      [](double mean, double sigma) { return lognormal(lognormal_median(mean, sigma), sigma); }}};
 
-constexpr double kLeastForm = 0.05;
-constexpr double kMostForm = 50.0;
-constexpr int kBits = 24;
+constexpr double kMinShape = 0.05;
+constexpr double kMaxShape = 50.0;
+constexpr int kBrentPrecisionBits = 24;
 
-class Fit {
+class LikelihoodFitter {
  public:
-  Fit(const Family& family, const Observed& lives) : family_(family), lives_(lives) {
-    // The exponential mean is their quotient; no other is further off than this.
-    least_ = std::log((lives.sum_s - lives.entries_s) / lives.ended) - 5.0;
-    most_ = std::log(lives.sum_s / lives.ended) + 12.0;
+  LikelihoodFitter(const DistributionFamily& family, const LifetimeSummary& summary)
+      : family_(family), summary_(summary) {
+    // Search a wide range around the exponential estimate of the mean, exposure / events.
+    min_log_mean_ =
+        std::log((summary.total_time_s - summary.entry_sum_s) / summary.event_count) - 5.0;
+    max_log_mean_ = std::log(summary.total_time_s / summary.event_count) + 12.0;
   }
 
-  LawFit best(double confidence) const {
-    LawFit fit;
-    fit.name = family_.name;
-    const auto [mean, form, most] = over_means();
-    fit.log_likelihood = most;
-    fit.parameters = family_.form == nullptr ? 1.0 : 2.0;
-    fit.aic = 2.0 * fit.parameters - 2.0 * most;
-    // Wilks, "The large-sample distribution of the likelihood ratio", 1938.
+  DistributionFit estimate(double confidence) const {
+    DistributionFit fit;
+    fit.family = family_.name;
+    const auto [log_mean, log_shape, max_log_likelihood] = maximize_jointly();
+    fit.log_likelihood = max_log_likelihood;
+    fit.parameter_count = family_.shape_name == nullptr ? 1.0 : 2.0;
+    fit.aic = 2.0 * fit.parameter_count - 2.0 * max_log_likelihood;
+    // Interval cut-off: Wilks, "The large-sample distribution of the likelihood ratio", 1938.
     const double z = std::sqrt(2.0) * inverse_erf(confidence);
-    const double enough = most - 0.5 * z * z;
-    const auto of_mean = [&](double x) { return over_forms(x).second; };
-    fit.mean_s = {std::exp(mean), std::exp(edge(of_mean, mean, least_, enough)),
-                  bounded(edge(of_mean, mean, most_, enough), most_)};
-    if (family_.form != nullptr) {
-      const double low = std::log(kLeastForm);
-      const double high = std::log(kMostForm);
-      const auto of_form = [&](double x) { return with_form(x).second; };
-      fit.form = family_.form;
-      fit.form_is = {std::exp(form), std::exp(edge(of_form, form, low, enough)),
-                     bounded(edge(of_form, form, high, enough), high)};
+    const double threshold = max_log_likelihood - 0.5 * z * z;
+    const auto mean_profile = [&](double x) { return maximize_over_shape(x).second; };
+    fit.mean_s = {
+        std::exp(log_mean),
+        std::exp(find_confidence_limit(mean_profile, log_mean, min_log_mean_, threshold)),
+        exp_or_infinity(find_confidence_limit(mean_profile, log_mean, max_log_mean_, threshold),
+                        max_log_mean_)};
+    if (family_.shape_name != nullptr) {
+      const double min_log_shape = std::log(kMinShape);
+      const double max_log_shape = std::log(kMaxShape);
+      const auto shape_profile = [&](double x) { return maximize_over_mean(x).second; };
+      fit.shape_name = family_.shape_name;
+      fit.shape = {
+          std::exp(log_shape),
+          std::exp(find_confidence_limit(shape_profile, log_shape, min_log_shape, threshold)),
+          exp_or_infinity(find_confidence_limit(shape_profile, log_shape, max_log_shape, threshold),
+                          max_log_shape)};
     }
-    fit.law = family_.law(std::exp(mean), std::exp(form));
-    fit.text = written(fit);
+    fit.distribution = family_.make_distribution(std::exp(log_mean), std::exp(log_shape));
+    fit.expression = format_fit(fit);
     return fit;
   }
 
  private:
-  using Found = std::pair<double, double>;  ///< where the likelihood is highest, and how high
+  using ProfileMaximum = std::pair<double, double>;  ///< (log of the parameter, log-likelihood)
 
   static double inverse_erf(double p) { return boost::math::erf_inv(p); }
-  static double bounded(double at, double end) {
-    return at >= end ? std::numeric_limits<double>::infinity() : std::exp(at);
+  static double exp_or_infinity(double log_value, double log_limit) {
+    return log_value >= log_limit ? std::numeric_limits<double>::infinity() : std::exp(log_value);
   }
 
-  double likelihood(double log_mean, double log_form) const {
-    const double sum = family_.log_likelihood(lives_, std::exp(log_mean), std::exp(log_form));
-    return std::isfinite(sum) ? sum : kLeast;
+  double log_likelihood_at(double log_mean, double log_shape) const {
+    const double sum = family_.log_likelihood(summary_, std::exp(log_mean), std::exp(log_shape));
+    return std::isfinite(sum) ? sum : kLogZero;
   }
 
-  static Found highest(const std::function<double(double)>& of, double low, double high) {
-    const auto [at, value] =
-        boost::math::tools::brent_find_minima([&](double x) { return -of(x); }, low, high, kBits);
-    return {at, -value};
+  static ProfileMaximum maximize(const std::function<double(double)>& objective, double low,
+                                 double high) {
+    const auto [argmax, value] = boost::math::tools::brent_find_minima(
+        [&](double x) { return -objective(x); }, low, high, kBrentPrecisionBits);
+    return {argmax, -value};
   }
 
-  /// The best form for a mean, and the best mean for a form.
-  Found over_forms(double log_mean) const {
-    if (family_.form == nullptr) return {0.0, likelihood(log_mean, 0.0)};
-    return highest([&](double form) { return likelihood(log_mean, form); }, std::log(kLeastForm),
-                   std::log(kMostForm));
+  ProfileMaximum maximize_over_shape(double log_mean) const {
+    if (family_.shape_name == nullptr) return {0.0, log_likelihood_at(log_mean, 0.0)};
+    return maximize([&](double log_shape) { return log_likelihood_at(log_mean, log_shape); },
+                    std::log(kMinShape), std::log(kMaxShape));
   }
-  Found with_form(double log_form) const {
-    return highest([&](double mean) { return likelihood(mean, log_form); }, least_, most_);
+  ProfileMaximum maximize_over_mean(double log_shape) const {
+    return maximize([&](double log_mean) { return log_likelihood_at(log_mean, log_shape); },
+                    min_log_mean_, max_log_mean_);
   }
 
-  struct Best {
-    double mean, form, likelihood;
+  struct JointMaximum {
+    double log_mean, log_shape, log_likelihood;
   };
-  Best over_means() const {
-    if (family_.form == nullptr) {
-      const Found found = with_form(0.0);
-      return {found.first, 0.0, found.second};
+  JointMaximum maximize_jointly() const {
+    if (family_.shape_name == nullptr) {
+      const ProfileMaximum best_mean = maximize_over_mean(0.0);
+      return {best_mean.first, 0.0, best_mean.second};
     }
-    const Found form = highest([&](double x) { return with_form(x).second; }, std::log(kLeastForm),
-                               std::log(kMostForm));
-    return {with_form(form.first).first, form.first, form.second};
+    const ProfileMaximum best_shape =
+        maximize([&](double x) { return maximize_over_mean(x).second; }, std::log(kMinShape),
+                 std::log(kMaxShape));
+    return {maximize_over_mean(best_shape.first).first, best_shape.first, best_shape.second};
   }
 
-  /// Where the likelihood falls below what is enough, on the way from its top to an end.
-  static double edge(const std::function<double(double)>& of, double top, double end,
-                     double enough) {
-    if (of(end) >= enough) return end;
-    const auto over = [&](double x) { return of(x) - enough; };
-    const double low = std::min(top, end);
-    const double high = std::max(top, end);
-    std::uintmax_t steps = 40;
-    const auto found = boost::math::tools::toms748_solve(
-        over, low, high, [](double a, double b) { return b - a < 1e-4; }, steps);
-    return end > top ? found.first : found.second;
+  /// Returns the point between `argmax` and `search_limit` where the profile log-likelihood drops
+  /// to `threshold`, or `search_limit` if it never does.
+  static double find_confidence_limit(const std::function<double(double)>& profile, double argmax,
+                                      double search_limit, double threshold) {
+    if (profile(search_limit) >= threshold) return search_limit;
+    const auto excess = [&](double x) { return profile(x) - threshold; };
+    const double low = std::min(argmax, search_limit);
+    const double high = std::max(argmax, search_limit);
+    std::uintmax_t max_iterations = 40;
+    const auto bracket = boost::math::tools::toms748_solve(
+        excess, low, high, [](double a, double b) { return b - a < 1e-4; }, max_iterations);
+    return search_limit > argmax ? bracket.first : bracket.second;
   }
 
-  const Family& family_;
-  const Observed& lives_;
-  double least_ = 0.0;
-  double most_ = 0.0;
+  const DistributionFamily& family_;
+  const LifetimeSummary& summary_;
+  double min_log_mean_ = 0.0;
+  double max_log_mean_ = 0.0;
 };
 
 }  // namespace
 
 namespace {
 
-void check(const std::vector<Lifetime>& lives) {
-  const auto ended =
-      std::count_if(lives.begin(), lives.end(), [](const Lifetime& life) { return life.ended; });
-  if (ended < 2) {
+void check_lifetimes(const std::vector<Lifetime>& lifetimes) {
+  const auto event_count =
+      std::count_if(lifetimes.begin(), lifetimes.end(),
+                    [](const Lifetime& lifetime) { return lifetime.is_uncensored; });
+  if (event_count < 2) {
     throw std::invalid_argument(
-        fmt::format("{} of {} times have ended; a law needs two", ended, lives.size()));
+        fmt::format("{} of {} times have ended; a law needs two", event_count, lifetimes.size()));
   }
-  for (const Lifetime& life : lives) {
-    if (!(life.time_s > 0)) throw std::invalid_argument("a time is not above 0");
-    if (!(life.entry_s < life.time_s)) throw std::invalid_argument("a time is not after its entry");
+  for (const Lifetime& lifetime : lifetimes) {
+    if (!(lifetime.time_s > 0)) throw std::invalid_argument("a time is not above 0");
+    if (!(lifetime.entry_s < lifetime.time_s))
+      throw std::invalid_argument("a time is not after its entry");
   }
 }
 
 }  // namespace
 
-LawFit fit_law(const std::string& name, const std::vector<Lifetime>& lives, double confidence) {
-  check(lives);
-  for (const Family& family : kFamilies) {
-    if (family.name == name) return Fit(family, observed(lives)).best(confidence);
+DistributionFit fit_distribution(const std::string& family_name,
+                                 const std::vector<Lifetime>& lifetimes, double confidence) {
+  check_lifetimes(lifetimes);
+  for (const DistributionFamily& family : kFamilies) {
+    if (family.name == family_name)
+      return LikelihoodFitter(family, summarize_lifetimes(lifetimes)).estimate(confidence);
   }
-  throw std::invalid_argument(fmt::format("no law is called '{}'", name));
+  throw std::invalid_argument(fmt::format("no law is called '{}'", family_name));
 }
 
-std::vector<LawFit> fit_laws(const std::vector<Lifetime>& lives, double confidence) {
-  check(lives);
-  std::vector<LawFit> fits;
-  const Observed seen = observed(lives);
-  for (const Family& family : kFamilies) fits.push_back(Fit(family, seen).best(confidence));
-  std::stable_sort(fits.begin(), fits.end(),
-                   [](const LawFit& a, const LawFit& b) { return a.aic < b.aic; });
+std::vector<DistributionFit> fit_distributions(const std::vector<Lifetime>& lifetimes,
+                                               double confidence) {
+  check_lifetimes(lifetimes);
+  std::vector<DistributionFit> fits;
+  const LifetimeSummary summary = summarize_lifetimes(lifetimes);
+  for (const DistributionFamily& family : kFamilies)
+    fits.push_back(LikelihoodFitter(family, summary).estimate(confidence));
+  std::stable_sort(
+      fits.begin(), fits.end(),
+      [](const DistributionFit& a, const DistributionFit& b) { return a.aic < b.aic; });
   return fits;
 }
 
-const LawFit& usual_among(const std::vector<LawFit>& fits, const std::string& usual, double ended) {
-  // Hurvich and Tsai, "Regression and time series model selection in small samples", 1989.
-  const auto corrected = [ended](const LawFit& fit) {
-    const double k = fit.parameters;
-    const double left = ended - k - 1.0;
-    return left > 0 ? fit.aic + 2.0 * k * (k + 1.0) / left
-                    : std::numeric_limits<double>::infinity();
+const DistributionFit& select_by_aicc(const std::vector<DistributionFit>& fits,
+                                      const std::string& preferred_family, double event_count) {
+  // AICc: Hurvich and Tsai, "Regression and time series model selection in small samples", 1989.
+  const auto aicc = [event_count](const DistributionFit& fit) {
+    const double k = fit.parameter_count;
+    const double denominator = event_count - k - 1.0;
+    return denominator > 0 ? fit.aic + 2.0 * k * (k + 1.0) / denominator
+                           : std::numeric_limits<double>::infinity();
   };
-  const LawFit& best =
-      *std::min_element(fits.begin(), fits.end(), [&](const LawFit& a, const LawFit& b) {
-        return std::pair(corrected(a), a.parameters) < std::pair(corrected(b), b.parameters);
+  const DistributionFit& best = *std::min_element(
+      fits.begin(), fits.end(), [&](const DistributionFit& a, const DistributionFit& b) {
+        return std::pair(aicc(a), a.parameter_count) < std::pair(aicc(b), b.parameter_count);
       });
-  const auto found = std::find_if(fits.begin(), fits.end(), [&](const LawFit& fit) {
-    return fit.name == usual && corrected(fit) < corrected(best) + 2.0;
+  const auto found = std::find_if(fits.begin(), fits.end(), [&](const DistributionFit& fit) {
+    return fit.family == preferred_family && aicc(fit) < aicc(best) + 2.0;
   });
   return found == fits.end() ? best : *found;
 }
 
-Recommended recommended_among(const std::vector<LawFit>& fits, const std::string& usual,
-                              const std::vector<Lifetime>& lives) {
-  Recommended result;
-  double sum_s = 0.0;
-  double ended = 0.0;
-  for (const Lifetime& life : lives) {
-    sum_s += life.time_s - life.entry_s;
-    ended += life.ended ? 1.0 : 0.0;
-    result.longest_s = std::max(result.longest_s, life.time_s);
+FitRecommendation recommend_fit(const std::vector<DistributionFit>& fits,
+                                const std::string& preferred_family,
+                                const std::vector<Lifetime>& lifetimes) {
+  FitRecommendation result;
+  double exposure_s = 0.0;
+  double event_count = 0.0;
+  for (const Lifetime& lifetime : lifetimes) {
+    exposure_s += lifetime.time_s - lifetime.entry_s;
+    event_count += lifetime.is_uncensored ? 1.0 : 0.0;
+    result.max_observed_s = std::max(result.max_observed_s, lifetime.time_s);
   }
-  result.observed_mean_s = sum_s / ended;
-  const auto is_far = [&](const LawFit& fit) {
-    return fit.mean_s.value > result.longest_s && fit.mean_s.value > 3.0 * result.observed_mean_s;
+  result.exposure_per_event_s = exposure_s / event_count;
+  const auto is_extrapolated = [&](const DistributionFit& fit) {
+    return fit.mean_s.value > result.max_observed_s &&
+           fit.mean_s.value > 3.0 * result.exposure_per_event_s;
   };
-  result.law = &usual_among(fits, usual, ended);
-  if (!is_far(*result.law)) return result;
-  result.passed_over = result.law;
-  // The exponential law has the observed mean, so there is one.
-  result.law = &*std::find_if_not(fits.begin(), fits.end(), is_far);
+  result.fit = &select_by_aicc(fits, preferred_family, event_count);
+  if (!is_extrapolated(*result.fit)) return result;
+  result.rejected_fit = result.fit;
+  // The search always succeeds: the mean of the exponential fit is the exposure per event.
+  result.fit = &*std::find_if_not(fits.begin(), fits.end(), is_extrapolated);
   return result;
 }
 
-std::vector<std::pair<double, double>> survival_of(std::vector<Lifetime> lives) {
-  // Who is taken away at a time was still there when others ended at it.
-  std::sort(lives.begin(), lives.end(), [](const Lifetime& a, const Lifetime& b) {
-    return a.time_s != b.time_s ? a.time_s < b.time_s : a.ended > b.ended;
+std::vector<std::pair<double, double>> kaplan_meier(std::vector<Lifetime> lifetimes) {
+  // At equal times, events come first: a lifetime censored at time t is still at risk at t.
+  std::sort(lifetimes.begin(), lifetimes.end(), [](const Lifetime& a, const Lifetime& b) {
+    return a.time_s != b.time_s ? a.time_s < b.time_s : a.is_uncensored > b.is_uncensored;
   });
   std::vector<std::pair<double, double>> curve;
   std::vector<double> entries_s;
-  for (const Lifetime& life : lives) entries_s.push_back(life.entry_s);
+  for (const Lifetime& lifetime : lifetimes) entries_s.push_back(lifetime.entry_s);
   std::ranges::sort(entries_s);
   std::size_t entered = 0;
-  double left = 1.0;
-  for (std::size_t i = 0; i < lives.size(); ++i) {
-    if (!lives[i].ended) continue;
-    while (entered < lives.size() && entries_s[entered] < lives[i].time_s) ++entered;
-    left *= 1.0 - 1.0 / static_cast<double>(entered - i);
-    if (!curve.empty() && curve.back().first == lives[i].time_s) {
-      curve.back().second = left;
+  double survival = 1.0;
+  for (std::size_t i = 0; i < lifetimes.size(); ++i) {
+    if (!lifetimes[i].is_uncensored) continue;
+    while (entered < lifetimes.size() && entries_s[entered] < lifetimes[i].time_s) ++entered;
+    survival *= 1.0 - 1.0 / static_cast<double>(entered - i);
+    if (!curve.empty() && curve.back().first == lifetimes[i].time_s) {
+      curve.back().second = survival;
     } else {
-      curve.emplace_back(lives[i].time_s, left);
+      curve.emplace_back(lifetimes[i].time_s, survival);
     }
   }
   return curve;

@@ -1,4 +1,8 @@
-// Fitting: which law of a time do observed lifetimes follow? Those that have not ended count, too.
+// Maximum likelihood fits of distributions to right-censored and left-truncated lifetimes. An event
+// is an observed end of a lifetime: a failure, or the completion of a repair.
+//
+// This folder implements `nines fit`. Start with table.hpp, which reads lifetimes from a CSV file,
+// then this header. format.hpp presents the fits; the other files serve table.cpp.
 #pragma once
 
 #include <optional>
@@ -6,57 +10,60 @@
 #include <vector>
 
 #include "engine/random/distribution.hpp"
-#include "engine/statistics/interval.hpp"
+#include "engine/statistics/confidence_interval.hpp"
 
 namespace nines {
 
 struct Lifetime {
   double time_s = 0.0;
-  bool ended = true;     ///< false: it was still running then, or was taken away
+  bool is_uncensored = true;  ///< false: right-censored (still running, or withdrawn, at `time_s`)
   double entry_s = 0.0;  ///< age at which observation began (left truncation); less than `time_s`
 };
 
-struct LawFit {
-  std::string name;  ///< "weibull"
-  Estimate mean_s;   ///< with its interval; infinite where the data do not bound it
-  std::string form;  ///< "shape", "sigma"; empty: the law has the mean alone
-  std::optional<Estimate> form_is;
+struct DistributionFit {
+  std::string family;  ///< "exponential", "weibull", "gamma" or "lognormal"
+  Estimate mean_s;     ///< with confidence interval; `high` is infinite if the data do not bound it
+  std::string shape_name;  ///< "shape" or "sigma"; empty for the exponential distribution
+  std::optional<Estimate> shape;
   double log_likelihood = 0.0;
-  double parameters = 1.0;
+  double parameter_count = 1.0;
   double aic = 0.0;  ///< Akaike, "A new look at the statistical model identification", 1974
-  LawPtr law;
-  /// As the language writes it, to three digits: "weibull(shape=1.37 mean=815d (700d..950d))".
-  std::string text;
+  DistributionPtr distribution;
+  /// The fit in topology syntax, to three digits: "weibull(shape=1.37 mean=815d (700d..950d))".
+  std::string expression;
 };
 
-/// Laws by maximum likelihood, the best first; intervals are those of the profile likelihood. The
-/// likelihood of a life is conditional on its survival to `entry_s` (Klein and Moeschberger,
-/// "Survival Analysis", 2003, section 3.5).
-/// Throws std::invalid_argument with fewer than two lives that ended, or a time that is not above
-/// 0.
-std::vector<LawFit> fit_laws(const std::vector<Lifetime>& lives, double confidence);
-/// The same of one law alone, by its name.
-LawFit fit_law(const std::string& name, const std::vector<Lifetime>& lives, double confidence);
+/// Fits every family by maximum likelihood, with profile likelihood intervals. Returns the fits by
+/// ascending AIC. The likelihood of a lifetime is conditional on survival to `entry_s` (Klein and
+/// Moeschberger, "Survival Analysis", 2003, section 3.5). Throws std::invalid_argument if there are
+/// fewer than two events, or if a `time_s` does not exceed both 0 and its `entry_s`.
+std::vector<DistributionFit> fit_distributions(const std::vector<Lifetime>& lifetimes,
+                                               double confidence);
+/// Fits only the named family. Throws like `fit_distributions`, and also for an unknown name.
+DistributionFit fit_distribution(const std::string& family_name,
+                                 const std::vector<Lifetime>& lifetimes, double confidence);
 
-/// Of laws that fit alike the usual one: within 2 of the best by AIC there is no reason to take
-/// another (Burnham, Anderson, "Model Selection and Multimodel Inference", 2002, section 2.6). Few
-/// lives that ended do not tell two parameters: AIC is corrected for their number.
-const LawFit& usual_among(const std::vector<LawFit>& fits, const std::string& usual, double ended);
+/// Returns the fit of `preferred_family` if its AICc (AIC corrected for a small `event_count`) is
+/// within 2 of the lowest, else the fit with the lowest. A smaller gap is no reason to switch
+/// (Burnham and Anderson, "Model Selection and Multimodel Inference", 2002, section 2.6).
+const DistributionFit& select_by_aicc(const std::vector<DistributionFit>& fits,
+                                      const std::string& preferred_family, double event_count);
 
-struct Recommended {
-  const LawFit* law = nullptr;
-  /// A law that fits better, whose mean follows from a tail that nobody has seen; may be null.
-  const LawFit* passed_over = nullptr;
-  double longest_s = 0.0;        ///< time that was observed
-  double observed_mean_s = 0.0;  ///< all time over all failures
+struct FitRecommendation {
+  const DistributionFit* fit = nullptr;
+  /// The fit that AICc selected, if it was rejected because its mean is extrapolated; else null.
+  const DistributionFit* rejected_fit = nullptr;
+  double max_observed_s = 0.0;        ///< longest lifetime, censored or not
+  double exposure_per_event_s = 0.0;  ///< total time at risk / number of events
 };
-/// The usual law, unless its mean is both longer than any time that was observed and three times
-/// the observed time for each failure.
-Recommended recommended_among(const std::vector<LawFit>& fits, const std::string& usual,
-                              const std::vector<Lifetime>& lives);
+/// Recommends the result of `select_by_aicc`, unless its mean exceeds both the longest lifetime and
+/// 3 times the exposure per event. The fallback is the first of `fits` whose mean does not.
+FitRecommendation recommend_fit(const std::vector<DistributionFit>& fits,
+                                const std::string& preferred_family,
+                                const std::vector<Lifetime>& lifetimes);
 
-/// Kaplan and Meier, "Nonparametric estimation from incomplete observations", 1958: the share that
-/// still lives after each time at which some ended.
-std::vector<std::pair<double, double>> survival_of(std::vector<Lifetime> lives);
+/// Returns the Kaplan-Meier estimate as (event time in seconds, survival probability) pairs (Kaplan
+/// and Meier, "Nonparametric estimation from incomplete observations", 1958).
+std::vector<std::pair<double, double>> kaplan_meier(std::vector<Lifetime> lifetimes);
 
 }  // namespace nines

@@ -5,49 +5,50 @@
 
 namespace nines {
 
-void CellsToTell::add(Place place, const Source& source) {
-  constexpr std::size_t kMostLines = 3;
-  if (count++ == 0) first = place;
-  if (lines.size() < kMostLines) lines.push_back(source.position(place.begin).line);
+void FlaggedCells::add(SourceSpan span, const SourceText& source) {
+  constexpr std::size_t kMaxListedLines = 3;
+  if (count++ == 0) first_span = span;
+  if (lines.size() < kMaxListedLines) lines.push_back(source.position(span.begin).line);
 }
 
-void TableMessages::error(Place place, std::string what, std::string hint) {
-  errors_.add(place, std::move(what), std::move(hint));
+void TableDiagnostics::add_error(SourceSpan span, std::string message, std::string hint) {
+  errors_.add_error(span, std::move(message), std::move(hint));
 }
 
-void TableMessages::warn(Place place, std::string what, std::string hint) {
-  warnings_.warn(place, std::move(what), std::move(hint));
+void TableDiagnostics::add_warning(SourceSpan span, std::string message, std::string hint) {
+  warnings_.add_warning(span, std::move(message), std::move(hint));
 }
 
-void TableMessages::warn(const CellsToTell& cells, const std::string& what,
-                         const std::string& hint) {
+void TableDiagnostics::add_warning(const FlaggedCells& cells, const std::string& message,
+                                   const std::string& hint) {
   if (cells.count == 0) return;
-  std::string where =
+  std::string line_list =
       fmt::format("line{} {}", cells.count == 1 ? "" : "s", fmt::join(cells.lines, ", "));
   if (cells.count > cells.lines.size()) {
-    where += fmt::format(" and {} more", cells.count - cells.lines.size());
+    line_list += fmt::format(" and {} more", cells.count - cells.lines.size());
   }
-  warn(cells.first, fmt::format("{}: {}", what, where), hint);
+  add_warning(cells.first_span, fmt::format("{}: {}", message, line_list), hint);
 }
 
-void TableMessages::error(const CellsToTell& cells, const std::string& what,
-                          const std::string& hint) {
+void TableDiagnostics::add_error(const FlaggedCells& cells, const std::string& message,
+                                 const std::string& hint) {
   if (cells.count == 0) return;
-  const std::string more = cells.count > 1 ? fmt::format(", and {} more", cells.count - 1) : "";
-  error(cells.first, fmt::format("'{}' {}{}", source_.at(cells.first), what, more), hint);
+  const std::string suffix = cells.count > 1 ? fmt::format(", and {} more", cells.count - 1) : "";
+  add_error(cells.first_span,
+            fmt::format("'{}' {}{}", source_.text_at(cells.first_span), message, suffix), hint);
 }
 
-void TableMessages::take(const Diagnostics& others) {
-  for (const Diagnostic& one : others.sorted()) {
-    if (one.warning) {
-      warn(one.place, one.message, one.hint);
+void TableDiagnostics::add_all(const Diagnostics& others) {
+  for (const Diagnostic& diagnostic : others.sorted()) {
+    if (diagnostic.is_warning) {
+      add_warning(diagnostic.span, diagnostic.message, diagnostic.hint);
     } else {
-      error(one.place, one.message, one.hint);
+      add_error(diagnostic.span, diagnostic.message, diagnostic.hint);
     }
   }
 }
 
-std::vector<Diagnostic> TableMessages::sorted() const {
+std::vector<Diagnostic> TableDiagnostics::sorted() const {
   return errors_.empty() ? warnings_.sorted() : errors_.sorted();
 }
 

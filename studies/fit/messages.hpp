@@ -1,4 +1,4 @@
-// What is wrong with a table, or was left out of it: cells of a kind are told together.
+// Collects the errors and warnings about a table. Cells with the same problem share one message.
 #pragma once
 
 #include <cstddef>
@@ -9,38 +9,39 @@
 
 namespace nines {
 
-/// Cells with the same fault.
-struct CellsToTell {
+/// The cells that have one kind of problem, to be reported in a single message.
+struct FlaggedCells {
   std::size_t count = 0;
-  Place first;
-  std::vector<std::size_t> lines;  ///< of the first few
+  SourceSpan first_span;
+  std::vector<std::size_t> lines;  ///< line numbers of the first three cells
 
-  void add(Place place, const Source& source);
+  void add(SourceSpan span, const SourceText& source);
 };
 
-/// Faulty cells, by their fault.
-struct CellFaults {
-  CellsToTell without_time, zeros, no_times, other_marks, no_dates, backwards;
+struct CellProblems {
+  FlaggedCells missing_times, zero_times, invalid_times, wrong_decimal_marks, invalid_dates,
+      reversed_dates;
 };
 
-class TableMessages {
+class TableDiagnostics {
  public:
-  explicit TableMessages(const Source& source) : source_(source) {}
+  explicit TableDiagnostics(const SourceText& source) : source_(source) {}
 
-  void error(Place place, std::string what, std::string hint = {});
-  void warn(Place place, std::string what, std::string hint = {});
-  /// "what is wrong: lines 3, 4 and 7 more".
-  void warn(const CellsToTell& cells, const std::string& what, const std::string& hint = {});
-  /// "'ten' what is wrong, and 3 more".
-  void error(const CellsToTell& cells, const std::string& what, const std::string& hint);
-  void take(const Diagnostics& others);
+  void add_error(SourceSpan span, std::string message, std::string hint = {});
+  void add_warning(SourceSpan span, std::string message, std::string hint = {});
+  /// Adds the warning "<message>: lines 3, 4, 5 and 7 more", unless `cells` is empty.
+  void add_warning(const FlaggedCells& cells, const std::string& message,
+                   const std::string& hint = {});
+  /// Adds the error "'<first cell>' <message>, and 3 more", unless `cells` is empty.
+  void add_error(const FlaggedCells& cells, const std::string& message, const std::string& hint);
+  void add_all(const Diagnostics& others);
 
   bool has_errors() const { return !errors_.empty(); }
-  /// The errors or, without any, the warnings.
+  /// Returns the errors in source order, or the warnings if there are no errors.
   std::vector<Diagnostic> sorted() const;
 
  private:
-  const Source& source_;
+  const SourceText& source_;
   Diagnostics errors_;
   Diagnostics warnings_;
 };

@@ -1,53 +1,55 @@
-// Reads the time between two columns of dates, or from one to the end of observation.
+// Reads periods from date columns: between two dates, or from a date to the end of observation.
 #pragma once
 
 #include <optional>
 #include <vector>
 
-#include "studies/fit/readings.hpp"
+#include "studies/fit/format_detector.hpp"
 #include "studies/fit/roles.hpp"
 
 namespace nines {
 
-/// Cells that are no dates, or in the wrong order, are added to `faults`. All references must
-/// outlive this object.
-class Periods {
+/// Reads the periods of a table's rows, and records invalid or reversed dates in `problems`. All
+/// references passed to the constructor must outlive the reader.
+class PeriodReader {
  public:
-  struct Table {
-    const CellTable& cells;
+  struct TableView {
+    const CsvTable& csv;
     const std::vector<TableColumn>& columns;
     const ColumnRoles& roles;
-    const Source& source;
+    const SourceText& source;
   };
-  Periods(const Table& table, CellFaults& faults, TableMessages& messages)
-      : table_(table), faults_(faults), messages_(messages) {}
+  PeriodReader(const TableView& table, CellProblems& problems, TableDiagnostics& diagnostics)
+      : table_(table), problems_(problems), diagnostics_(diagnostics) {}
 
-  /// Sets the order of day and month, and the end of observation: `until`, or if that is empty the
-  /// last date in `rows` of `date_columns`.
-  void prepare(DateOrder order, const std::string& until, const std::vector<std::size_t>& rows,
-               const std::vector<std::size_t>& date_columns);
+  /// Sets the date order and the end of observation. The end is `until_date` or, if that is empty,
+  /// the latest date in the given rows and columns.
+  void set_observation_end(DateOrder order, const std::string& until_date,
+                           const std::vector<std::size_t>& rows,
+                           const std::vector<std::size_t>& date_columns);
 
-  /// Returns whether there is such a column and the row has a date in it, not "ongoing" or nothing.
+  /// Returns true if `column` is set and its cell is neither empty nor a placeholder ("ongoing").
   bool has_date(std::size_t row, std::optional<std::size_t> column) const;
-  /// Returns seconds since 1970, with the time of day from the column beside the date, if any.
-  std::optional<double> instant(std::size_t row, std::size_t column);
-  std::optional<double> between(std::size_t row, std::size_t begin, std::size_t end);
-  /// Returns the time from a date to the end of observation; nullopt if that is not above 0.
-  std::optional<double> until_end(std::size_t row, std::size_t begin);
-  std::optional<double> end_of_observation_s() const { return end_s_; }
+  /// Returns the cell's Unix time, including the time of day from a paired column, if any.
+  std::optional<double> read_timestamp_s(std::size_t row, std::size_t column);
+  std::optional<double> read_period_s(std::size_t row, std::size_t begin_column,
+                                      std::size_t end_column);
+  /// Returns the time from the cell's date to the end of observation; nullopt unless positive.
+  std::optional<double> read_open_period_s(std::size_t row, std::size_t begin_column);
+  std::optional<double> end_of_observation_s() const { return observation_end_s_; }
 
  private:
-  TableCell cell(std::size_t row, std::size_t column) const {
-    return table_.cells.cell(row, table_.columns[column].at);
+  CsvCell cell(std::size_t row, std::size_t column) const {
+    return table_.csv.cell(row, table_.columns[column].cell_index);
   }
   std::optional<double> time_of_day_s(std::size_t row, std::size_t column) const;
 
-  Table table_;
-  CellFaults& faults_;
-  TableMessages& messages_;
-  DateOrder order_ = DateOrder::year_first;
-  std::string until_;
-  std::optional<double> end_s_;
+  TableView table_;
+  CellProblems& problems_;
+  TableDiagnostics& diagnostics_;
+  DateOrder date_order_ = DateOrder::year_first;
+  std::string until_date_;
+  std::optional<double> observation_end_s_;
 };
 
 }  // namespace nines

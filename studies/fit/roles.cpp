@@ -10,42 +10,42 @@
 
 #include "engine/base/text.hpp"
 #include "studies/fit/vocabulary.hpp"
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostWordsOfStatus = 20;
-constexpr std::size_t kMostNumbersOfStatus = 3;
+constexpr std::size_t kMaxStatusWords = 20;
+constexpr std::size_t kMaxStatusCodes = 3;
 
-/// "time", "duration_min": words that say no more than that it is a time, and in which unit.
-bool is_time_alone(const std::vector<std::string>& words) {
+/// Returns true if every word of a column name is a time word or a unit: "time", "duration_min".
+bool is_generic_time_name(const std::vector<std::string>& words) {
   return std::all_of(words.begin(), words.end(), [](const std::string& word) {
-    return seconds_of_unit(word) || rank_as(Role::life, {word}) > 0;
+    return seconds_per_unit(word) || role_rank(ColumnRole::lifetime, {word}) > 0;
   });
 }
 
-/// The same times in other units, or in the same.
+/// Returns true if two columns have a constant ratio, within 2 %, like one time in two units.
 bool are_proportional(const TableColumn& a, const TableColumn& b) {
   double ratio = 0.0;
-  for (std::size_t i = 0; i < std::min(a.sample.size(), b.sample.size()); ++i) {
-    if (a.sample[i] == 0 || b.sample[i] == 0) continue;
-    const double here = a.sample[i] / b.sample[i];
-    if (ratio == 0) ratio = here;
-    if (std::fabs(here / ratio - 1) > 0.02) return false;
+  for (std::size_t i = 0; i < std::min(a.sample_numbers.size(), b.sample_numbers.size()); ++i) {
+    if (a.sample_numbers[i] == 0 || b.sample_numbers[i] == 0) continue;
+    const double row_ratio = a.sample_numbers[i] / b.sample_numbers[i];
+    if (ratio == 0) ratio = row_ratio;
+    if (std::fabs(row_ratio / ratio - 1) > 0.02) return false;
   }
   return ratio > 0;
 }
 
-/// What a heading is about: "start" of "start date", "start time", "Startdatum" and "Startzeit".
-std::vector<std::string> subject_of(const std::vector<std::string>& words) {
-  constexpr std::array kEnds{"date", "time", "day",  "datum", "uhrzeit",
-                             "zeit", "일자", "날짜", "시각",  "시간"};
+/// Returns the subject of a column name: "start" for "start date", "start time" or "Startzeit".
+std::vector<std::string> strip_date_time_words(const std::vector<std::string>& words) {
+  constexpr std::array kSuffixes{"date", "time", "day",  "datum", "uhrzeit",
+                                 "zeit", "일자", "날짜", "시각",  "시간"};
   std::vector<std::string> subject;
   for (std::string word : words) {
-    for (const std::string_view end : kEnds) {
-      if (!word.ends_with(end)) continue;
-      word.resize(word.size() - end.size());
+    for (const std::string_view suffix : kSuffixes) {
+      if (!word.ends_with(suffix)) continue;
+      word.resize(word.size() - suffix.size());
       break;
     }
     if (!word.empty()) subject.push_back(word);
@@ -53,25 +53,27 @@ std::vector<std::string> subject_of(const std::vector<std::string>& words) {
   return subject;
 }
 
-bool has_clocks(const TableColumn& c) { return 2 * c.clocks > c.filled; }
+bool has_times_of_day(const TableColumn& c) { return 2 * c.time_of_day_count > c.filled_count; }
 
-/// "start time", "failed at": a moment, and no length.
-bool names_a_moment(const std::vector<std::string>& words) {
-  return rank_as(Role::begun, words) > 0 || rank_as(Role::failed, words) > 0 ||
-         rank_as(Role::removed, words) > 0 || rank_as(Role::restored, words) > 0;
+/// Returns true for a column name such as "start time" or "failed at".
+bool is_point_in_time_name(const std::vector<std::string>& words) {
+  return role_rank(ColumnRole::start_date, words) > 0 ||
+         role_rank(ColumnRole::failure_date, words) > 0 ||
+         role_rank(ColumnRole::removal_date, words) > 0 ||
+         role_rank(ColumnRole::restore_date, words) > 0;
 }
 
-/// Returns the median time between two columns of dates, by the order of day and month that makes
-/// each period shortest.
+/// Returns the median of the sampled periods between two date columns. Each period uses the date
+/// order that makes it shortest.
 std::optional<double> median_period_s(const TableColumn& begin, const TableColumn& end) {
   std::vector<double> periods_s;
   for (std::size_t row = 0; row < begin.sample_dates.size(); ++row) {
     std::optional<double> shortest_s;
-    for (std::size_t order = 0; order < kDateOrders; ++order) {
-      const auto& from = begin.sample_dates[row].by_order[order];
-      const auto& to = end.sample_dates[row].by_order[order];
-      if (from && to && *to >= *from)
-        shortest_s = std::min(*to - *from, shortest_s.value_or(*to - *from));
+    for (std::size_t order = 0; order < kDateOrderCount; ++order) {
+      const auto& begin_s = begin.sample_dates[row].unix_time_s[order];
+      const auto& end_s = end.sample_dates[row].unix_time_s[order];
+      if (begin_s && end_s && *end_s >= *begin_s)
+        shortest_s = std::min(*end_s - *begin_s, shortest_s.value_or(*end_s - *begin_s));
     }
     if (shortest_s) periods_s.push_back(*shortest_s);
   }
@@ -80,493 +82,544 @@ std::optional<double> median_period_s(const TableColumn& begin, const TableColum
   return periods_s[periods_s.size() / 2];
 }
 
-/// "--time age_days"; a name without a unit needs that, too.
-std::string time_option(const TableColumn& c) {
-  return fmt::format("--time {}{}", shell_word(c.name),
-                     unit_in_name(c.name).size_s ? "" : " --unit d");
+/// Returns an option for a hint: "--time age_days", plus "--unit d" if the name has no unit.
+std::string format_time_option(const TableColumn& c) {
+  return fmt::format("--time {}{}", shell_quote(c.name),
+                     parse_header_unit(c.name).unit_s ? "" : " --unit d");
 }
 
 class RoleFinder {
  public:
-  RoleFinder(const std::vector<TableColumn>& columns, const TableColumns& asked,
+  RoleFinder(const std::vector<TableColumn>& columns, const TableOptions& options,
              Diagnostics& diagnostics)
-      : columns_(columns), asked_(asked), diagnostics_(diagnostics) {}
+      : columns_(columns), options_(options), diagnostics_(diagnostics) {}
 
   ColumnRoles find() {
-    roles_.life = called(asked_.time);
-    roles_.repair = called(asked_.repair);
-    roles_.by = called(asked_.by);
+    roles_.lifetime = find_by_name(options_.time_column);
+    roles_.repair_time = find_by_name(options_.repair_column);
+    roles_.group = find_by_name(options_.group_column);
     find_entry();
     if (!diagnostics_.empty()) return roles_;
-    find_dates(has_outages());
-    find_clocks();
-    find_repair();
-    if (!roles_.life) {
-      find_life(has_outages());
-      if (refuse_bounds()) return roles_;
+    find_dates(suggests_outages());
+    pair_time_of_day_columns();
+    find_repair_time();
+    if (!roles_.lifetime) {
+      find_lifetime(suggests_outages());
+      if (reject_numeric_periods()) return roles_;
     }
     check_entry();
-    if (roles_.has_lives()) {
-      const auto counts = plainest(Role::count, [](const TableColumn& c) { return c.has_times(); });
+    if (roles_.has_lifetimes()) {
+      const auto counts =
+          best_matches(ColumnRole::count, [](const TableColumn& c) { return c.has_durations(); });
       if (!counts.empty()) roles_.count = counts[0];
     }
-    if (roles_.has_lives()) find_status();
+    if (roles_.has_lifetimes()) find_status();
     find_incident_state();
-    if (!roles_.life && !roles_.repair && !roles_.begun && !(roles_.failed && roles_.restored)) {
-      tell_missing();
+    if (!roles_.lifetime && !roles_.repair_time && !roles_.start_date &&
+        !(roles_.failure_date && roles_.restore_date)) {
+      report_no_time_column();
     }
     return roles_;
   }
 
  private:
-  using Index = std::optional<std::size_t>;
+  using ColumnIndex = std::optional<std::size_t>;
 
-  /// Some other column than that of the repairs says so.
-  bool has_outages() const {
-    if (!asked_.periods.empty()) return asked_.periods == "outages";
+  /// Returns true if `--periods`, or a column name other than the repair time's, implies outages.
+  bool suggests_outages() const {
+    if (!options_.period_kind.empty()) return options_.period_kind == "outages";
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (i != roles_.repair && is_about_outages(columns_[i].words)) return true;
+      if (i != roles_.repair_time && is_outage_log_name(columns_[i].name_words)) return true;
     }
     return false;
   }
 
-  Index called(const std::string& name) {
+  ColumnIndex find_by_name(const std::string& name) {
     if (name.empty()) return std::nullopt;
     std::vector<std::string> names;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (folded(columns_[i].name) == folded(name)) return i;
+      if (fold_text(columns_[i].name) == fold_text(name)) return i;
       names.push_back(columns_[i].name);
     }
-    diagnostics_.add(columns_[0].heading.place, fmt::format("no column is called '{}'", name),
-                     suggest(name, names));
+    diagnostics_.add_error(columns_[0].header_cell.span,
+                           fmt::format("no column is called '{}'", name),
+                           suggestion_for(name, names));
     return std::nullopt;
   }
 
-  bool is_clock_of_date(std::size_t i) const {
-    return std::any_of(roles_.clock_of.begin(), roles_.clock_of.end(),
+  bool is_paired_time_of_day(std::size_t i) const {
+    return std::any_of(roles_.time_column_by_date.begin(), roles_.time_column_by_date.end(),
                        [&](const auto& pair) { return pair.second == i; });
   }
 
-  bool is_taken(std::size_t i) const {
-    return i == roles_.life || i == roles_.repair || i == roles_.by || i == roles_.count ||
-           i == roles_.entry || is_clock_of_date(i);
+  bool is_assigned(std::size_t i) const {
+    return i == roles_.lifetime || i == roles_.repair_time || i == roles_.group ||
+           i == roles_.count || i == roles_.entry || is_paired_time_of_day(i);
   }
 
-  /// The columns that name a role most plainly, and whose cells fit it.
-  template <class Fits>
-  std::vector<std::size_t> plainest(Role role, Fits fits, int up_to = 99) const {
+  /// Returns the unassigned columns that `accepts` allows and whose names match `role` best.
+  template <class Predicate>
+  std::vector<std::size_t> best_matches(ColumnRole role, Predicate accepts,
+                                        int max_rank = 99) const {
     std::vector<std::size_t> found;
-    int best = up_to;
+    int best_rank = max_rank;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const int rank = rank_as(role, columns_[i].words);
-      if (rank == 0 || rank > best || is_taken(i) || !fits(columns_[i])) continue;
-      if (rank < best) found.clear();
-      best = rank;
+      const int rank = role_rank(role, columns_[i].name_words);
+      if (rank == 0 || rank > best_rank || is_assigned(i) || !accepts(columns_[i])) continue;
+      if (rank < best_rank) found.clear();
+      best_rank = rank;
       found.push_back(i);
     }
     return found;
   }
 
-  // Dates ----------------------------------------------------------------------------------------
+  // ---- Date columns ----
 
-  void find_dates(bool outages) {
-    const auto dates = [](const TableColumn& c) { return c.has_dates(); };
-    const auto first = [&](Role role, int up_to = 99) -> Index {
-      const auto found = plainest(role, dates, up_to);
-      return found.empty() ? std::nullopt : Index(found[0]);
+  void find_dates(bool is_outage_log) {
+    const auto has_dates = [](const TableColumn& c) { return c.has_dates(); };
+    const auto best_date_column = [&](ColumnRole role, int max_rank = 99) -> ColumnIndex {
+      const auto found = best_matches(role, has_dates, max_rank);
+      return found.empty() ? std::nullopt : ColumnIndex(found[0]);
     };
-    const auto plainly = [&](Role role) { return first(role, kVague - 1); };
-    roles_.begun = plainly(Role::begun);
-    roles_.failed = plainly(Role::failed);
-    roles_.removed = plainly(Role::removed);
-    roles_.restored = plainly(Role::restored);
-    if (roles_.restored && roles_.restored == roles_.failed) roles_.failed.reset();
-    if (asked_.periods == "outages") {
-      if (!roles_.failed) roles_.failed = roles_.begun;
-      roles_.begun.reset();
-    } else if (asked_.periods.empty() && !outages && !names_lifetimes() && !roles_.repair &&
-               !roles_.begun && !roles_.removed && !roles_.restored) {
-      // "failed" and "end" bound an outage; "from" and "to" may bound anything.
-      outages = roles_.failed ? !first(Role::begun) || first(Role::begun) == roles_.failed
-                              : look_like_outages(first(Role::begun), first(Role::removed));
+    const auto specific_date_column = [&](ColumnRole role) {
+      return best_date_column(role, kVagueRank - 1);
+    };
+    roles_.start_date = specific_date_column(ColumnRole::start_date);
+    roles_.failure_date = specific_date_column(ColumnRole::failure_date);
+    roles_.removal_date = specific_date_column(ColumnRole::removal_date);
+    roles_.restore_date = specific_date_column(ColumnRole::restore_date);
+    if (roles_.restore_date && roles_.restore_date == roles_.failure_date)
+      roles_.failure_date.reset();
+    if (options_.period_kind == "outages") {
+      if (!roles_.failure_date) roles_.failure_date = roles_.start_date;
+      roles_.start_date.reset();
+    } else if (options_.period_kind.empty() && !is_outage_log && !has_lifetime_column() &&
+               !roles_.repair_time && !roles_.start_date && !roles_.removal_date &&
+               !roles_.restore_date) {
+      // "failed" and "end" enclose an outage, whereas "from" and "to" may enclose any period.
+      is_outage_log = roles_.failure_date
+                          ? !best_date_column(ColumnRole::start_date) ||
+                                best_date_column(ColumnRole::start_date) == roles_.failure_date
+                          : guess_if_outages(best_date_column(ColumnRole::start_date),
+                                             best_date_column(ColumnRole::removal_date));
     }
-    if (!roles_.begun && (outages || roles_.restored) && asked_.periods != "lifetimes") {
-      // From when it was down until it worked again.
-      if (!roles_.failed) roles_.failed = first(Role::begun);
-      if (!roles_.failed && roles_.restored) roles_.failed = date_called_time();
-      if (!roles_.restored) roles_.restored = first(Role::removed);
-      if (roles_.failed == roles_.restored) roles_.restored.reset();
-      roles_.outages = roles_.failed && roles_.restored;
-      if (roles_.outages) return;
+    if (!roles_.start_date && (is_outage_log || roles_.restore_date) &&
+        options_.period_kind != "lifetimes") {
+      // In an outage log, a generic start is the failure and a generic end is the restoration.
+      if (!roles_.failure_date) roles_.failure_date = best_date_column(ColumnRole::start_date);
+      if (!roles_.failure_date && roles_.restore_date)
+        roles_.failure_date = find_generic_date_column();
+      if (!roles_.restore_date) roles_.restore_date = best_date_column(ColumnRole::removal_date);
+      if (roles_.failure_date == roles_.restore_date) roles_.restore_date.reset();
+      roles_.is_outage_log = roles_.failure_date && roles_.restore_date;
+      if (roles_.is_outage_log) return;
     }
-    if (!roles_.begun) roles_.begun = first(Role::begun);
-    if (!roles_.failed && !roles_.removed) roles_.removed = first(Role::removed);
-    if (roles_.removed == roles_.begun) roles_.removed.reset();
-    if (roles_.begun && !roles_.failed && !roles_.removed) roles_.begun.reset();
+    if (!roles_.start_date) roles_.start_date = best_date_column(ColumnRole::start_date);
+    if (!roles_.failure_date && !roles_.removal_date)
+      roles_.removal_date = best_date_column(ColumnRole::removal_date);
+    if (roles_.removal_date == roles_.start_date) roles_.removal_date.reset();
+    if (roles_.start_date && !roles_.failure_date && !roles_.removal_date)
+      roles_.start_date.reset();
   }
 
-  bool names_lifetimes() const {
-    return roles_.life || !plainest(Role::life, may_be_times, kVague - 1).empty();
+  bool has_lifetime_column() const {
+    return roles_.lifetime ||
+           !best_matches(ColumnRole::lifetime, may_be_durations, kVagueRank - 1).empty();
   }
 
-  /// Returns the column "Time" that stands beside "Recovery time" in the problems of Zabbix.
-  Index date_called_time() const {
+  /// Returns a date column with a name like "Time", which Zabbix exports next to "Recovery time".
+  ColumnIndex find_generic_date_column() const {
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (columns_[i].has_dates() && subject_of(columns_[i].words).empty()) return i;
+      if (columns_[i].has_dates() && strip_date_time_words(columns_[i].name_words).empty())
+        return i;
     }
     return std::nullopt;
   }
 
-  /// Decides by their length whether periods without a telling name are outages, and warns where
-  /// the other reading is possible.
-  bool look_like_outages(Index begin, Index end) {
-    constexpr double kLongestOutage_s = 2 * 86400.0;
-    constexpr double kSureLifetime_s = 30 * 86400.0;
+  /// Guesses from their median length whether generically named periods are outages. Warns of the
+  /// guess unless the periods are long enough to be lifetimes for certain.
+  bool guess_if_outages(ColumnIndex begin, ColumnIndex end) {
+    constexpr double kMaxOutageMedian_s = 2 * 86400.0;
+    constexpr double kCertainLifetimeMedian_s = 30 * 86400.0;
     if (!begin || !end || begin == end) return false;
-    const auto says_who_runs = [](const TableColumn& c) {
-      return c.different > 1 && c.said + c.answers == c.filled &&
-             rank_as(Role::status, c.words) > 0 && !says_incident_is_over({}, c.words.back());
+    const auto is_censoring_status = [](const TableColumn& c) {
+      return c.distinct_count > 1 && c.status_word_count + c.boolean_count == c.filled_count &&
+             role_rank(ColumnRole::status, c.name_words) > 0 &&
+             !parse_incident_closed({}, c.name_words.back());
     };
     const auto median_s = median_period_s(columns_[*begin], columns_[*end]);
-    if (!median_s || *median_s >= kSureLifetime_s) return false;
-    const bool are_outages = *median_s < kLongestOutage_s && !roles_.entry &&
-                             std::ranges::none_of(columns_, says_who_runs);
-    diagnostics_.warn(columns_[*begin].heading.place,
-                      fmt::format("the periods from '{}' to '{}' are read as {}",
-                                  columns_[*begin].name, columns_[*end].name,
-                                  are_outages ? "outages, because they are short" : "lifetimes"),
-                      are_outages ? "add --periods lifetimes if they are times to failure"
-                                  : "add --periods outages if they are times to repair");
+    if (!median_s || *median_s >= kCertainLifetimeMedian_s) return false;
+    const bool are_outages = *median_s < kMaxOutageMedian_s && !roles_.entry &&
+                             std::ranges::none_of(columns_, is_censoring_status);
+    diagnostics_.add_warning(
+        columns_[*begin].header_cell.span,
+        fmt::format("the periods from '{}' to '{}' are read as {}", columns_[*begin].name,
+                    columns_[*end].name,
+                    are_outages ? "outages, because they are short" : "lifetimes"),
+        are_outages ? "add --periods lifetimes if they are times to failure"
+                    : "add --periods outages if they are times to repair");
     return are_outages;
   }
 
-  /// "start date, start time, end date, end time": each date has the time that is about the same,
-  /// or else the one that stands behind it. Also dates that are not used: their times are no
-  /// lengths.
-  void find_clocks() {
-    const auto may_be_clock = [&](std::size_t i) {
-      return i < columns_.size() && has_clocks(columns_[i]) && !is_taken(i);
+  /// Pairs each date column with the time-of-day column of the same subject ("start date", "start
+  /// time"), or else with the next column. Unused dates are paired too, so that their times of day
+  /// are not mistaken for durations.
+  void pair_time_of_day_columns() {
+    const auto may_be_time_of_day = [&](std::size_t i) {
+      return i < columns_.size() && has_times_of_day(columns_[i]) && !is_assigned(i);
     };
     std::vector<std::size_t> dates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      if (c.has_dates() && 2 * c.dates_with_time <= c.filled) dates.push_back(i);
+      if (c.has_dates() && 2 * c.datetime_count <= c.filled_count) dates.push_back(i);
     }
     for (const std::size_t date : dates) {
       for (std::size_t i = 0; i < columns_.size(); ++i) {
-        const bool alike = subject_of(columns_[i].words) == subject_of(columns_[date].words);
-        if (alike && may_be_clock(i)) roles_.clock_of.emplace(date, i);
+        const bool has_same_subject = strip_date_time_words(columns_[i].name_words) ==
+                                      strip_date_time_words(columns_[date].name_words);
+        if (has_same_subject && may_be_time_of_day(i)) roles_.time_column_by_date.emplace(date, i);
       }
     }
     for (const std::size_t date : dates) {
       const std::size_t next = date + 1;
-      if (!may_be_clock(next)) continue;
-      const std::vector<std::string>& words = columns_[next].words;
-      const bool length = names_a_length(words) || rank_as(Role::repair, words) > 0;
-      // "date, start time, end time": the one date is that of both.
-      const bool shared = names_a_moment(words) && !names_a_moment(columns_[date].words);
-      if (!length && !shared) roles_.clock_of.emplace(date, next);
+      if (!may_be_time_of_day(next)) continue;
+      const std::vector<std::string>& words = columns_[next].name_words;
+      const bool is_duration =
+          is_duration_name(words) || role_rank(ColumnRole::repair_time, words) > 0;
+      // In "date, start time, end time", both times share the date, so neither is paired with it.
+      const bool has_shared_date =
+          is_point_in_time_name(words) && !is_point_in_time_name(columns_[date].name_words);
+      if (!is_duration && !has_shared_date) roles_.time_column_by_date.emplace(date, next);
     }
   }
 
-  // Delayed entry --------------------------------------------------------------------------------
+  // ---- Delayed entry (left truncation) ----
 
-  /// "none" says that there is no such column, unless one has that name.
-  bool says_none(const std::string& option) const {
-    return folded(option) == "none" &&
-           std::ranges::none_of(columns_, [](const auto& c) { return folded(c.name) == "none"; });
+  /// Returns true if `option` is "none" and the table has no column of that name.
+  bool is_none_option(const std::string& option) const {
+    return fold_text(option) == "none" && std::ranges::none_of(columns_, [](const auto& c) {
+             return fold_text(c.name) == "none";
+           });
   }
 
   void find_entry() {
-    if (says_none(asked_.entry)) return;
-    const auto found = plainest(Role::entry, [](const TableColumn& c) {
-      return (may_be_times(c) && !c.numbers_rows) || c.has_dates();
+    if (is_none_option(options_.entry_column)) return;
+    const auto found = best_matches(ColumnRole::entry, [](const TableColumn& c) {
+      return (may_be_durations(c) && !c.is_row_number) || c.has_dates();
     });
-    roles_.entry = !asked_.entry.empty() ? called(asked_.entry)
-                   : found.empty()       ? Index()
-                                         : found[0];
+    roles_.entry = !options_.entry_column.empty() ? find_by_name(options_.entry_column)
+                   : found.empty()                ? ColumnIndex()
+                                                  : found[0];
     if (!roles_.entry) return;
     const TableColumn& entry = columns_[*roles_.entry];
-    const bool has_begin = !plainest(Role::begun, std::mem_fn(&TableColumn::has_dates)).empty();
-    // 45000 is a date to a spreadsheet, but without a date of installation it can only be an age.
-    roles_.entry_is_date = entry.has_dates() && (has_begin || entry.times < entry.dates);
-    // Without another date that begins a period, a date of entry is itself the begin.
-    if (roles_.entry_is_date && !has_begin && asked_.entry.empty()) roles_.entry.reset();
+    const bool has_start_date =
+        !best_matches(ColumnRole::start_date, std::mem_fn(&TableColumn::has_dates)).empty();
+    // 45000 may be a spreadsheet date, but without an installation date it can only be an age.
+    roles_.entry_is_date =
+        entry.has_dates() && (has_start_date || entry.duration_count < entry.date_count);
+    // If no other column holds a start date, the entry date is the start, not a truncation.
+    if (roles_.entry_is_date && !has_start_date && options_.entry_column.empty())
+      roles_.entry.reset();
   }
 
-  /// Drops a column of entry that cannot be used, and warns of columns that may be one.
+  /// Drops an entry column that cannot be used, and warns of unused columns that may be entry ages.
   void check_entry() {
     if (roles_.entry) {
       const TableColumn& c = columns_[*roles_.entry];
-      if (roles_.has_lives() && (!roles_.entry_is_date || roles_.begun)) return;
+      if (roles_.has_lifetimes() && (!roles_.entry_is_date || roles_.start_date)) return;
       roles_.entry.reset();
-      if (asked_.entry.empty()) return;
-      diagnostics_.add(
-          c.heading.place, fmt::format("'{}' cannot be used as the begin of observation", c.name),
+      if (options_.entry_column.empty()) return;
+      diagnostics_.add_error(
+          c.header_cell.span,
+          fmt::format("'{}' cannot be used as the begin of observation", c.name),
           "the table needs lifetimes and, for a date of entry, a date of installation");
       return;
     }
-    if (!roles_.life || says_none(asked_.entry)) return;
+    if (!roles_.lifetime || is_none_option(options_.entry_column)) return;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      const bool is_number = may_be_times(c) && !c.numbers_rows && !has_clocks(c);
-      const bool may_be_entry = rank_as(Role::entry, c.words) > 0
-                                    ? !c.numbers_rows
-                                    : is_number && rank_as(Role::begun, c.words) >= kVague;
-      if (is_taken(i) || !may_be_entry) continue;
-      diagnostics_.warn(c.heading.place,
-                        fmt::format("'{}' may say when observation began, and is not used", c.name),
-                        is_number
-                            ? fmt::format("add --entry {} if it is the age then, or --entry none",
-                                          shell_word(c.name))
-                            : "write a column entry with the age then, or add --entry none");
+      const bool is_number = may_be_durations(c) && !c.is_row_number && !has_times_of_day(c);
+      const bool may_be_entry =
+          role_rank(ColumnRole::entry, c.name_words) > 0
+              ? !c.is_row_number
+              : is_number && role_rank(ColumnRole::start_date, c.name_words) >= kVagueRank;
+      if (is_assigned(i) || !may_be_entry) continue;
+      diagnostics_.add_warning(
+          c.header_cell.span,
+          fmt::format("'{}' may say when observation began, and is not used", c.name),
+          is_number ? fmt::format("add --entry {} if it is the age then, or --entry none",
+                                  shell_quote(c.name))
+                    : "write a column entry with the age then, or add --entry none");
     }
   }
 
-  // Times ----------------------------------------------------------------------------------------
+  // ---- Duration columns ----
 
-  static bool may_be_times(const TableColumn& c) {
-    return c.has_times() && !(c.has_answers() && c.both_answers);
+  static bool may_be_durations(const TableColumn& c) {
+    return c.has_durations() && !(c.is_boolean() && c.has_yes_and_no);
   }
 
-  void find_repair() {
-    if (roles_.repair) return;
-    // "age since repair" is an age.
-    const auto repairs = plainest(Role::repair, [](const TableColumn& c) {
-      const int life = rank_as(Role::life, c.words);
-      return may_be_times(c) && !c.numbers_rows && (life == 0 || life >= 3);
+  void find_repair_time() {
+    if (roles_.repair_time) return;
+    // Skip names that clearly mean a lifetime, such as "age since repair".
+    const auto repairs = best_matches(ColumnRole::repair_time, [](const TableColumn& c) {
+      const int lifetime_rank = role_rank(ColumnRole::lifetime, c.name_words);
+      return may_be_durations(c) && !c.is_row_number && (lifetime_rank == 0 || lifetime_rank >= 3);
     });
     if (repairs.empty()) return;
-    // Beside the dates of outages such a name without a unit is that of their numbers.
-    if (roles_.outages && !unit_in_name(columns_[repairs[0]].name).size_s) return;
-    roles_.repair = repairs[0];
+    // In an outage log with dates, a column such as "outage" without a unit holds incident numbers.
+    if (roles_.is_outage_log && !parse_header_unit(columns_[repairs[0]].name).unit_s) return;
+    roles_.repair_time = repairs[0];
   }
 
-  void find_life(bool outages) {
-    std::vector<std::size_t> lives;
+  void find_lifetime(bool is_outage_log) {
+    std::vector<std::size_t> candidates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      const int rank = rank_as(Role::life, c.words);
-      if (rank > 0 && !is_taken(i) && may_be_times(c) && !c.numbers_rows &&
-          (rank < kVague || is_time_alone(c.words)) &&
-          (rank <= kVague || !has_clocks(c))) {  // "time" may be one of the day
-        lives.push_back(i);
+      const int rank = role_rank(ColumnRole::lifetime, c.name_words);
+      if (rank > 0 && !is_assigned(i) && may_be_durations(c) && !c.is_row_number &&
+          (rank < kVagueRank || is_generic_time_name(c.name_words)) &&
+          (rank <= kVagueRank || !has_times_of_day(c))) {  // "time" may hold times of day
+        candidates.push_back(i);
       }
     }
-    if (lives.empty()) {
-      lives = plainest(Role::life, [](const TableColumn& c) {
-        const bool of_day = has_clocks(c) && rank_as(Role::life, c.words) > kVague;
-        return may_be_times(c) && !(of_day && names_a_moment(c.words));
+    if (candidates.empty()) {
+      candidates = best_matches(ColumnRole::lifetime, [](const TableColumn& c) {
+        const bool is_time_of_day =
+            has_times_of_day(c) && role_rank(ColumnRole::lifetime, c.name_words) > kVagueRank;
+        return may_be_durations(c) && !(is_time_of_day && is_point_in_time_name(c.name_words));
       });
     }
-    if (lives.empty() && !roles_.repair && !roles_.begun && !roles_.outages) {
-      // By its name alone: none of its cells can be read.
-      lives = plainest(
-          Role::life, [](const TableColumn& c) { return c.filled > 0 && !c.has_dates(); },
-          kVague - 1);
+    if (candidates.empty() && !roles_.repair_time && !roles_.start_date && !roles_.is_outage_log) {
+      // Fall back on the name alone, because no candidate has readable durations.
+      candidates = best_matches(
+          ColumnRole::lifetime,
+          [](const TableColumn& c) { return c.filled_count > 0 && !c.has_dates(); },
+          kVagueRank - 1);
     }
-    if (lives.empty()) return;
-    const auto rank = [&](std::size_t i) { return rank_as(Role::life, columns_[i].words); };
-    std::stable_sort(lives.begin(), lives.end(),
+    if (candidates.empty()) return;
+    const auto rank = [&](std::size_t i) {
+      return role_rank(ColumnRole::lifetime, columns_[i].name_words);
+    };
+    std::stable_sort(candidates.begin(), candidates.end(),
                      [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
-    const std::size_t best = lives[0];
-    const bool vague = rank(best) >= kVague;
-    if (vague && (outages || roles_.outages)) {
-      const bool dates_are_exact = roles_.outages && columns_[*roles_.restored].dates_with_time > 0;
-      const bool names_unit = unit_in_name(columns_[best].name).size_s.has_value();
-      if (!roles_.repair && (names_unit || !dates_are_exact)) roles_.repair = best;
+    const std::size_t best = candidates[0];
+    const bool is_vague = rank(best) >= kVagueRank;
+    if (is_vague && (is_outage_log || roles_.is_outage_log)) {
+      const bool dates_are_exact =
+          roles_.is_outage_log && columns_[*roles_.restore_date].datetime_count > 0;
+      const bool has_unit = parse_header_unit(columns_[best].name).unit_s.has_value();
+      if (!roles_.repair_time && (has_unit || !dates_are_exact)) roles_.repair_time = best;
       return;
     }
-    const bool plain_dates = roles_.begun && (roles_.failed || roles_.removed) &&
-                             rank_as(Role::begun, columns_[*roles_.begun].words) < kVague;
-    if (plain_dates && (vague || !unit_in_name(columns_[best].name).size_s)) return;
-    roles_.life = best;
-    ask_which(lives);
+    const bool has_specific_dates =
+        roles_.start_date && (roles_.failure_date || roles_.removal_date) &&
+        role_rank(ColumnRole::start_date, columns_[*roles_.start_date].name_words) < kVagueRank;
+    if (has_specific_dates && (is_vague || !parse_header_unit(columns_[best].name).unit_s)) return;
+    roles_.lifetime = best;
+    report_ambiguous_lifetime(candidates);
   }
 
-  /// "start" and "stop" as numbers: a lifetime is their difference, and no other column without a
-  /// unit is.
-  bool refuse_bounds() {
-    if (roles_.begun || (roles_.life && unit_in_name(columns_[*roles_.life].name).size_s)) {
+  /// Reports an error and returns true if the table has "start" and "stop" columns that are not
+  /// dates. The lifetime is then their difference, so a column without a unit must not be used.
+  bool reject_numeric_periods() {
+    if (roles_.start_date ||
+        (roles_.lifetime && parse_header_unit(columns_[*roles_.lifetime].name).unit_s)) {
       return false;
     }
-    const auto numbers = [](const TableColumn& c) { return may_be_times(c) && !c.has_dates(); };
-    const auto begun = plainest(Role::begun, numbers);
-    const auto ended = plainest(Role::removed, numbers);
-    if (begun.empty() || ended.empty() || begun[0] == ended[0]) return false;
-    const TableColumn& from = columns_[begun[0]];
-    const TableColumn& to = columns_[ended[0]];
-    const bool of_day = has_clocks(from) && has_clocks(to);
-    diagnostics_.add(from.heading.place,
-                     fmt::format("'{}' and '{}' {}", from.name, to.name,
-                                 of_day ? "have no dates of their own" : "are numbers, no dates"),
-                     of_day ? "write each with its date, such as 2024-03-01 23:30"
-                            : fmt::format("add --entry {} {} if they are ages; else write a column "
-                                          "with their difference, such as age_days",
-                                          shell_word(from.name), time_option(to)));
+    const auto is_numeric = [](const TableColumn& c) {
+      return may_be_durations(c) && !c.has_dates();
+    };
+    const auto start_columns = best_matches(ColumnRole::start_date, is_numeric);
+    const auto end_columns = best_matches(ColumnRole::removal_date, is_numeric);
+    if (start_columns.empty() || end_columns.empty() || start_columns[0] == end_columns[0])
+      return false;
+    const TableColumn& begin_s = columns_[start_columns[0]];
+    const TableColumn& to = columns_[end_columns[0]];
+    const bool is_time_of_day = has_times_of_day(begin_s) && has_times_of_day(to);
+    diagnostics_.add_error(
+        begin_s.header_cell.span,
+        fmt::format("'{}' and '{}' {}", begin_s.name, to.name,
+                    is_time_of_day ? "have no dates of their own" : "are numbers, no dates"),
+        is_time_of_day ? "write each with its date, such as 2024-03-01 23:30"
+                       : fmt::format("add --entry {} {} if they are ages; else write a column "
+                                     "with their difference, such as age_days",
+                                     shell_quote(begin_s.name), format_time_option(to)));
     return true;
   }
 
-  /// Two columns may be the times, if they are not the same in two units.
-  void ask_which(const std::vector<std::size_t>& lives) {
-    const TableColumn& a = columns_[lives[0]];
-    for (std::size_t i = 1; i < lives.size(); ++i) {
-      const TableColumn& b = columns_[lives[i]];
+  /// Reports an error if another candidate differs from the best one by more than its unit.
+  void report_ambiguous_lifetime(const std::vector<std::size_t>& candidates) {
+    const TableColumn& a = columns_[candidates[0]];
+    for (std::size_t i = 1; i < candidates.size(); ++i) {
+      const TableColumn& b = columns_[candidates[i]];
       if (are_proportional(a, b)) continue;
-      if (folded(a.name) == folded(b.name)) {
-        diagnostics_.add(b.heading.place, fmt::format("two columns are called '{}'", b.name),
-                         "save each table in a file of its own");
+      if (fold_text(a.name) == fold_text(b.name)) {
+        diagnostics_.add_error(b.header_cell.span,
+                               fmt::format("two columns are called '{}'", b.name),
+                               "save each table in a file of its own");
       } else {
-        diagnostics_.add(b.heading.place,
-                         fmt::format("'{}' and '{}' may both be the times", a.name, b.name),
-                         fmt::format("add {} or {}", time_option(a), time_option(b)));
+        diagnostics_.add_error(
+            b.header_cell.span, fmt::format("'{}' and '{}' may both be the times", a.name, b.name),
+            fmt::format("add {} or {}", format_time_option(a), format_time_option(b)));
       }
       return;
     }
   }
 
-  void tell_missing() {
-    std::vector<const TableColumn*> possible;
+  void report_no_time_column() {
+    std::vector<const TableColumn*> candidates;
     for (const TableColumn& c : columns_) {
-      const bool bound = rank_as(Role::begun, c.words) > 0 || rank_as(Role::removed, c.words) > 0;
-      if (may_be_times(c) && !c.numbers_rows && !c.name.empty() && !bound &&
-          (rank_as(Role::life, c.words) > 0 || !is_no_time(c.words))) {
-        possible.push_back(&c);
+      const bool is_period_bound = role_rank(ColumnRole::start_date, c.name_words) > 0 ||
+                                   role_rank(ColumnRole::removal_date, c.name_words) > 0;
+      if (may_be_durations(c) && !c.is_row_number && !c.name.empty() && !is_period_bound &&
+          (role_rank(ColumnRole::lifetime, c.name_words) > 0 ||
+           !is_other_quantity_name(c.name_words))) {
+        candidates.push_back(&c);
       }
     }
-    std::stable_sort(possible.begin(), possible.end(), [](const auto* a, const auto* b) {
-      return unit_in_name(a->name).size_s.has_value() > unit_in_name(b->name).size_s.has_value();
+    std::stable_sort(candidates.begin(), candidates.end(), [](const auto* a, const auto* b) {
+      return parse_header_unit(a->name).unit_s.has_value() >
+             parse_header_unit(b->name).unit_s.has_value();
     });
     std::string hint;
-    for (std::size_t i = 0; i < std::min<std::size_t>(possible.size(), 3); ++i) {
-      hint += fmt::format("{} {}", i == 0 ? "add" : " or", time_option(*possible[i]));
+    for (std::size_t i = 0; i < std::min<std::size_t>(candidates.size(), 3); ++i) {
+      hint += fmt::format("{} {}", i == 0 ? "add" : " or", format_time_option(*candidates[i]));
     }
-    diagnostics_.add(columns_[0].heading.place, "no column has times",
-                     hint.empty() ? "a table needs a column such as age_days, or the dates of "
-                                    "installation and removal"
-                                  : hint);
+    diagnostics_.add_error(columns_[0].header_cell.span, "no column has times",
+                           hint.empty()
+                               ? "a table needs a column such as age_days, or the dates of "
+                                 "installation and removal"
+                               : hint);
   }
 
-  // Who has failed -------------------------------------------------------------------------------
+  // ---- Status columns ----
 
   static bool may_be_status(const TableColumn& c) {
-    const int rank = rank_as(Role::status, c.words);
-    if (c.has_dates() || c.filled == 0) return false;
-    if (c.answers + c.said == c.filled || c.said > 0) return true;
-    // A few words that are not known are asked for; "state" may be a place.
-    const std::size_t most = c.has_times() ? kMostNumbersOfStatus : kMostWordsOfStatus;
-    return c.different <= most && rank != 3 && rank < kVague && rank_as(Role::life, c.words) == 0 &&
-           !c.numbers_rows;
+    const int rank = role_rank(ColumnRole::status, c.name_words);
+    if (c.has_dates() || c.filled_count == 0) return false;
+    if (c.boolean_count + c.status_word_count == c.filled_count || c.status_word_count > 0)
+      return true;
+    // Accept a few unknown words, except under "state" (rank 3), which may name a region.
+    const std::size_t max_distinct = c.has_durations() ? kMaxStatusCodes : kMaxStatusWords;
+    return c.distinct_count <= max_distinct && rank != 3 && rank < kVagueRank &&
+           role_rank(ColumnRole::lifetime, c.name_words) == 0 && !c.is_row_number;
   }
 
   void find_status() {
-    if (says_none(asked_.status)) return;
-    if (!asked_.status.empty()) {
-      roles_.status = called(asked_.status);
+    if (is_none_option(options_.status_column)) return;
+    if (!options_.status_column.empty()) {
+      roles_.status = find_by_name(options_.status_column);
       return;
     }
-    const auto named = plainest(Role::status, may_be_status);
+    const auto named = best_matches(ColumnRole::status, may_be_status);
     if (!named.empty()) roles_.status = named[0];
     for (std::size_t i = 0; i < columns_.size() && !roles_.status; ++i) {
       const TableColumn& c = columns_[i];
-      if (!is_taken(i) && c.said > 0 && c.said + c.answers == c.filled) roles_.status = i;
+      if (!is_assigned(i) && c.status_word_count > 0 &&
+          c.status_word_count + c.boolean_count == c.filled_count)
+        roles_.status = i;
     }
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      if (is_taken(i) || i == roles_.status || c.filled == 0 || c.has_dates()) continue;
-      if (roles_.status ? tell_second(c) : ask_whether(c)) return;
+      if (is_assigned(i) || i == roles_.status || c.filled_count == 0 || c.has_dates()) continue;
+      if (roles_.status ? warn_of_second_status(c) : report_possible_status(c)) return;
     }
   }
 
-  /// Beside lifetimes, a status is about failures; only a column such as "repaired" is about
-  /// repairs.
+  /// Finds the column that says whether incidents are closed. In a table with lifetimes, "status"
+  /// refers to failures, so only a name such as "repaired" qualifies.
   void find_incident_state() {
-    if (!roles_.repair && !(roles_.failed && roles_.restored)) return;
-    if (!roles_.has_lives() && !asked_.status.empty()) {
-      if (!says_none(asked_.status)) roles_.incident_state = called(asked_.status);
+    if (!roles_.repair_time && !(roles_.failure_date && roles_.restore_date)) return;
+    if (!roles_.has_lifetimes() && !options_.status_column.empty()) {
+      if (!is_none_option(options_.status_column))
+        roles_.incident_state = find_by_name(options_.status_column);
       return;
     }
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      if (is_taken(i) || i == roles_.status || c.filled == 0 || c.has_dates()) continue;
-      if (!names_incident_state(c.words) || c.different > kMostWordsOfStatus) continue;
-      if (roles_.has_lives() && rank_as(Role::restored, c.words) == 0) continue;
-      // "event" may also be a description.
-      if (!c.has_answers() && rank_as(Role::status, c.words) == 2) continue;
+      if (is_assigned(i) || i == roles_.status || c.filled_count == 0 || c.has_dates()) continue;
+      if (!is_incident_state_name(c.name_words) || c.distinct_count > kMaxStatusWords) continue;
+      if (roles_.has_lifetimes() && role_rank(ColumnRole::restore_date, c.name_words) == 0)
+        continue;
+      // A column called "event" (rank 2) may hold descriptions, so it must be boolean to qualify.
+      if (!c.is_boolean() && role_rank(ColumnRole::status, c.name_words) == 2) continue;
       roles_.incident_state = i;
       return;
     }
   }
 
-  /// Goes on.
-  bool tell_second(const TableColumn& c) {
-    const int rank = rank_as(Role::status, c.words);
-    if ((c.said > 0 || (rank > 0 && rank < kVague)) && c.said + c.answers == c.filled) {
+  /// Warns if `c` looks like a second status column. Always returns false, so the scan continues.
+  bool warn_of_second_status(const TableColumn& c) {
+    const int rank = role_rank(ColumnRole::status, c.name_words);
+    if ((c.status_word_count > 0 || (rank > 0 && rank < kVagueRank)) &&
+        c.status_word_count + c.boolean_count == c.filled_count) {
       const std::string& used = columns_[*roles_.status].name;
-      diagnostics_.warn(c.heading.place,
-                        fmt::format("'{}' looks like a status, too, and is not used", c.name),
-                        fmt::format("add --status {} to use it in place of {}", shell_word(c.name),
-                                    shell_word(used)));
+      diagnostics_.add_warning(
+          c.header_cell.span, fmt::format("'{}' looks like a status, too, and is not used", c.name),
+          fmt::format("add --status {} to use it in place of {}", shell_quote(c.name),
+                      shell_quote(used)));
     }
     return false;
   }
 
-  /// Whether there was a question: one is enough.
-  bool ask_whether(const TableColumn& c) {
-    const bool by_date = roles_.failed || roles_.removed;
-    const int rank = rank_as(Role::status, c.words);
-    const std::string name = shell_word(c.name);
-    if (rank > 0 && rank < kVague && c.has_times() && !c.has_answers() && !c.numbers_rows &&
-        rank_as(Role::life, c.words) == 0) {
-      diagnostics_.add(
-          c.heading.place, fmt::format("'{}' has numbers: is each row one lifetime?", c.name),
+  /// Reports `c` if it may be a status column. Returns true after an error, which ends the scan.
+  bool report_possible_status(const TableColumn& c) {
+    const bool has_end_date = roles_.failure_date || roles_.removal_date;
+    const int rank = role_rank(ColumnRole::status, c.name_words);
+    const std::string name = shell_quote(c.name);
+    if (rank > 0 && rank < kVagueRank && c.has_durations() && !c.is_boolean() && !c.is_row_number &&
+        role_rank(ColumnRole::lifetime, c.name_words) == 0) {
+      diagnostics_.add_error(
+          c.header_cell.span, fmt::format("'{}' has numbers: is each row one lifetime?", c.name),
           "add --status none if each row is a lifetime that ended; else write a row for "
           "each lifetime");
       return true;
     }
-    if (!by_date && c.has_answers() && c.both_answers) {
-      ask_which_answers();
+    if (!has_end_date && c.is_boolean() && c.has_yes_and_no) {
+      report_boolean_columns();
       return true;
     }
-    if (rank >= kVague && !c.has_times() && c.different <= kMostWordsOfStatus) {
-      diagnostics_.warn(c.heading.place,
-                        fmt::format("'{}' may say what has failed, and is not used", c.name),
-                        fmt::format("add --status {} --failed {} if only that is a failure", name,
-                                    shell_word(c.unknown_word)));
+    if (rank >= kVagueRank && !c.has_durations() && c.distinct_count <= kMaxStatusWords) {
+      diagnostics_.add_warning(c.header_cell.span,
+                               fmt::format("'{}' may say what has failed, and is not used", c.name),
+                               fmt::format("add --status {} --failed {} if only that is a failure",
+                                           name, shell_quote(c.first_unknown_word)));
     }
     return false;
   }
 
-  /// Columns of 1 and 0 whose names say nothing.
-  void ask_which_answers() {
-    constexpr std::size_t kMostNamed = 4;
-    std::vector<const TableColumn*> possible;
+  /// Reports an error that asks which boolean column, if any, is the status.
+  void report_boolean_columns() {
+    constexpr std::size_t kMaxSuggestions = 4;
+    std::vector<const TableColumn*> candidates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const TableColumn& c = columns_[i];
-      if (!is_taken(i) && c.has_answers() && c.both_answers) possible.push_back(&c);
+      if (!is_assigned(i) && c.is_boolean() && c.has_yes_and_no) candidates.push_back(&c);
     }
     std::string hint;
-    for (std::size_t i = 0; i < std::min(possible.size(), kMostNamed); ++i) {
-      hint += fmt::format("{} --status {}", i == 0 ? "add" : " or", shell_word(possible[i]->name));
+    for (std::size_t i = 0; i < std::min(candidates.size(), kMaxSuggestions); ++i) {
+      hint +=
+          fmt::format("{} --status {}", i == 0 ? "add" : " or", shell_quote(candidates[i]->name));
     }
-    diagnostics_.add(possible[0]->heading.place,
-                     possible.size() == 1
-                         ? fmt::format("does '{}' say which have failed?", possible[0]->name)
-                         : "which column says what has failed?",
-                     hint + " if that does, or --status none if all have failed");
+    diagnostics_.add_error(candidates[0]->header_cell.span,
+                           candidates.size() == 1 ? fmt::format("does '{}' say which have failed?",
+                                                                candidates[0]->name)
+                                                  : "which column says what has failed?",
+                           hint + " if that does, or --status none if all have failed");
   }
 
   const std::vector<TableColumn>& columns_;
-  const TableColumns& asked_;
+  const TableOptions& options_;
   Diagnostics& diagnostics_;
   ColumnRoles roles_;
 };
 
 }  // namespace
 
-ColumnRoles roles_of(const std::vector<TableColumn>& columns, const TableColumns& asked,
-                     Diagnostics& diagnostics) {
-  return RoleFinder(columns, asked, diagnostics).find();
+ColumnRoles assign_roles(const std::vector<TableColumn>& columns, const TableOptions& options,
+                         Diagnostics& diagnostics) {
+  return RoleFinder(columns, options, diagnostics).find();
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Which column of a table is what: by the words of its name, and by what its cells are.
+// Assigns a role to each column of a table, from the column's name and the types of its cells.
 #pragma once
 
 #include <map>
@@ -10,24 +10,26 @@
 
 namespace nines {
 
-/// By their numbers among the columns.
+/// The index of the column that has each role; nullopt if the table has no such column.
 struct ColumnRoles {
-  std::optional<std::size_t> life, repair, begun, failed, removed, restored, status, count, by;
-  std::optional<std::size_t> entry;           ///< age or date at which observation began
-  std::optional<std::size_t> incident_state;  ///< says which incidents are still open
+  std::optional<std::size_t> lifetime, repair_time, start_date, failure_date, removal_date,
+      restore_date, status, count, group;
+  std::optional<std::size_t> entry;  ///< age or date at which observation began
+  /// Column that says whether an incident is open or closed.
+  std::optional<std::size_t> incident_state;
   bool entry_is_date = false;
-  /// The table has no lives, but outages from `failed` to `restored`.
-  bool outages = false;
-  /// Times of day that stand in a column beside their dates.
-  std::map<std::size_t, std::size_t> clock_of;
+  /// The date columns give outages, from `failure_date` to `restore_date`, instead of lifetimes.
+  bool is_outage_log = false;
+  /// Maps a date column to the separate column that holds its time of day.
+  std::map<std::size_t, std::size_t> time_column_by_date;
 
-  /// Lifetimes are the time from `begun` to `failed` or `removed`.
-  bool has_lives_by_dates() const { return !life && begun && !outages; }
-  bool has_lives() const { return life || has_lives_by_dates(); }
+  /// Returns true if lifetimes run from `start_date` to `failure_date` or `removal_date`.
+  bool has_dated_lifetimes() const { return !lifetime && start_date && !is_outage_log; }
+  bool has_lifetimes() const { return lifetime || has_dated_lifetimes(); }
 };
 
-/// Says what is wrong, and asks where two readings fit.
-ColumnRoles roles_of(const std::vector<TableColumn>& columns, const TableColumns& asked,
-                     Diagnostics& diagnostics);
+/// Returns the roles of `columns`. Missing or ambiguous columns are reported to `diagnostics`.
+ColumnRoles assign_roles(const std::vector<TableColumn>& columns, const TableOptions& options,
+                         Diagnostics& diagnostics);
 
 }  // namespace nines

@@ -8,131 +8,132 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostBelow = 12;  // rows of statistics at the end of a table
+constexpr std::size_t kMaxSummaryRows = 12;
 
 class RowFilter {
  public:
-  RowFilter(const CellTable& cells, const std::vector<TableColumn>& columns,
-            const TableBounds& bounds)
-      : cells_(cells),
+  RowFilter(const CsvTable& csv, const std::vector<TableColumn>& columns, const TableBounds& bounds)
+      : csv_(csv),
         columns_(columns),
-        heading_(bounds.heading),
-        first_(bounds.first),
-        end_(bounds.end),
-        time_(bounds.time) {}
+        header_row_(bounds.header_row),
+        first_data_row_(bounds.first_data_row),
+        end_row_(bounds.end_row),
+        time_cell_index_(bounds.time_cell_index) {}
 
-  /// The others, with what was left out.
-  std::vector<std::size_t> rows(const Source& source, TableMessages& messages) {
-    const std::size_t statistics = first_statistic();
+  std::vector<std::size_t> select_rows(const SourceText& source, TableDiagnostics& diagnostics) {
+    const std::size_t first_summary_row = find_first_summary_row();
     std::vector<std::size_t> rows;
-    for (std::size_t r = first_; r < end_; ++r) {
-      const TableCell first = cells_.cell(r, 0);
-      const TableCell label = first.text.empty() ? cells_.cell(r, 1) : first;
-      if (repeats(cells_, heading_, r)) continue;
-      if (names_a_sum(label.text) || (r >= statistics && names_a_statistic(label.text)) ||
-          r == unnamed_sum()) {
-        sums_.add(label.place, source);
-      } else if (is_remark_at(r)) {
-        remarks_.add(label.place, source);
-      } else if (const std::optional<Place> extra = beyond_columns(r)) {
-        wide_.add(*extra, source);
+    for (std::size_t r = first_data_row_; r < end_row_; ++r) {
+      const CsvCell first_cell = csv_.cell(r, 0);
+      const CsvCell label = first_cell.text.empty() ? csv_.cell(r, 1) : first_cell;
+      if (repeats_header(csv_, header_row_, r)) continue;
+      if (is_total_label(label.text) ||
+          (r >= first_summary_row && is_statistic_label(label.text)) ||
+          r == unlabelled_total_row()) {
+        summary_rows_.add(label.span, source);
+      } else if (is_remark_row(r)) {
+        remark_rows_.add(label.span, source);
+      } else if (const std::optional<SourceSpan> extra = find_extra_cell(r)) {
+        extra_cells_.add(*extra, source);
       } else {
         rows.push_back(r);
       }
     }
-    messages.warn(sums_, "a sum or average is no lifetime and is left out");
-    messages.warn(remarks_, "a remark is left out");
-    messages.error(wide_, "has no column: the row has more cells than there are names",
-                   "put cells that have a comma in quotes");
+    diagnostics.add_warning(summary_rows_, "a sum or average is no lifetime and is left out");
+    diagnostics.add_warning(remark_rows_, "a remark is left out");
+    diagnostics.add_error(extra_cells_,
+                          "has no column: the row has more cells than there are names",
+                          "put cells that have a comma in quotes");
     return rows;
   }
 
  private:
   bool has_time(std::size_t row) const {
-    const std::string_view text = cells_.cell(row, time_).text;
-    return time_of_cell(text, DecimalMark::point, 0.0) ||
-           time_of_cell(text, DecimalMark::comma, 0.0) || instants_of(text).any();
+    const std::string_view text = csv_.cell(row, time_cell_index_).text;
+    return parse_cell_duration(text, DecimalMark::point, 0.0) ||
+           parse_cell_duration(text, DecimalMark::comma, 0.0) || parse_date(text).is_valid();
   }
 
-  bool is_remark_at(std::size_t row) const {
-    const std::string_view first = cells_.cell(row, 0).text;
+  bool is_remark_row(std::size_t row) const {
+    const std::string_view first_text = csv_.cell(row, 0).text;
     std::size_t filled = 0;
-    for (std::size_t c = 0; c < cells_.width(row) && filled < 2; ++c) {
-      filled += cells_.cell(row, c).text.empty() ? 0 : 1;
+    for (std::size_t c = 0; c < csv_.column_count(row) && filled < 2; ++c) {
+      filled += csv_.cell(row, c).text.empty() ? 0 : 1;
     }
     if (columns_.size() > 1 && filled == 1 && !has_time(row)) return true;
-    if (!is_remark(first)) return false;
-    const bool by_sign = first[0] == '#' || first[0] == '*';
-    return !by_sign || !has_time(row);
+    if (!is_remark(first_text)) return false;
+    const bool starts_with_marker = first_text[0] == '#' || first_text[0] == '*';
+    return !starts_with_marker || !has_time(row);
   }
 
-  std::optional<Place> beyond_columns(std::size_t row) const {
-    for (std::size_t c = columns_.back().at + 1; c < cells_.width(row); ++c) {
-      if (!cells_.cell(row, c).text.empty()) return cells_.cell(row, c).place;
+  std::optional<SourceSpan> find_extra_cell(std::size_t row) const {
+    for (std::size_t c = columns_.back().cell_index + 1; c < csv_.column_count(row); ++c) {
+      if (!csv_.cell(row, c).text.empty()) return csv_.cell(row, c).span;
     }
     return std::nullopt;
   }
 
-  /// "Mean", "Max": only rows at the end of the table; a host may be called so.
-  std::size_t first_statistic() const {
-    std::size_t first = end_;
-    for (std::size_t r = end_; r-- > first_ && end_ - r <= kMostBelow;) {
-      const std::string_view text = cells_.cell(r, 0).text;
-      if (names_a_statistic(text)) {
+  /// Returns the first of the trailing rows labelled "Mean", "Max" and the like, or `end_row_`.
+  /// Only trailing rows count, because a host may have such a name.
+  std::size_t find_first_summary_row() const {
+    std::size_t first = end_row_;
+    for (std::size_t r = end_row_; r-- > first_data_row_ && end_row_ - r <= kMaxSummaryRows;) {
+      const std::string_view text = csv_.cell(r, 0).text;
+      if (is_statistic_label(text)) {
         first = r;
-      } else if (!names_a_sum(text) && !is_remark_at(r)) {
+      } else if (!is_total_label(text) && !is_remark_row(r)) {
         break;
       }
     }
     return first;
   }
 
-  /// The last row, if it has no name, the others do, and it is their sum or mean.
-  std::size_t unnamed_sum() {
-    if (unnamed_sum_) return *unnamed_sum_;
-    unnamed_sum_ = end_;
-    const std::size_t last = end_ - 1;
-    if (time_ == 0 || last < first_ + 2 || !cells_.cell(last, 0).text.empty() ||
-        cells_.cell(last - 1, 0).text.empty()) {
-      return end_;
+  /// Returns the last row if it lacks a label and holds the column's sum or mean; else `end_row_`.
+  std::size_t unlabelled_total_row() {
+    if (unlabelled_total_row_) return *unlabelled_total_row_;
+    unlabelled_total_row_ = end_row_;
+    const std::size_t last = end_row_ - 1;
+    if (time_cell_index_ == 0 || last < first_data_row_ + 2 || !csv_.cell(last, 0).text.empty() ||
+        csv_.cell(last - 1, 0).text.empty()) {
+      return end_row_;
     }
     for (const DecimalMark mark : {DecimalMark::point, DecimalMark::comma}) {
       double sum = 0.0;
       double count = 0.0;
       const auto number = [&](std::size_t row) {
-        const auto time = time_of_cell(cells_.cell(row, time_).text, mark, 0.0);
+        const auto time = parse_cell_duration(csv_.cell(row, time_cell_index_).text, mark, 0.0);
         return time ? time->amount : 0.0;
       };
-      for (std::size_t r = first_; r < last; ++r) {
+      for (std::size_t r = first_data_row_; r < last; ++r) {
         sum += number(r);
         count += number(r) > 0 ? 1 : 0;
       }
-      const double told = number(last);
-      if (told > 0 &&
-          (std::fabs(told / sum - 1) < 1e-3 || std::fabs(told / sum * count - 1) < 1e-3)) {
-        unnamed_sum_ = last;
+      const double last_value = number(last);
+      if (last_value > 0 && (std::fabs(last_value / sum - 1) < 1e-3 ||
+                             std::fabs(last_value / sum * count - 1) < 1e-3)) {
+        unlabelled_total_row_ = last;
       }
     }
-    return *unnamed_sum_;
+    return *unlabelled_total_row_;
   }
 
-  const CellTable& cells_;
+  const CsvTable& csv_;
   const std::vector<TableColumn>& columns_;
-  std::size_t heading_;
-  std::size_t first_;
-  std::size_t end_;
-  std::size_t time_;
-  std::optional<std::size_t> unnamed_sum_;
-  CellsToTell sums_, remarks_, wide_;
+  std::size_t header_row_;
+  std::size_t first_data_row_;
+  std::size_t end_row_;
+  std::size_t time_cell_index_;
+  std::optional<std::size_t> unlabelled_total_row_;
+  FlaggedCells summary_rows_, remark_rows_, extra_cells_;
 };
 
 }  // namespace
 
-std::vector<std::size_t> rows_of_lives(const CellTable& cells,
-                                       const std::vector<TableColumn>& columns,
-                                       const TableBounds& bounds, const Source& source,
-                                       TableMessages& messages) {
-  return RowFilter(cells, columns, bounds).rows(source, messages);
+std::vector<std::size_t> select_data_rows(const CsvTable& csv,
+                                          const std::vector<TableColumn>& columns,
+                                          const TableBounds& bounds, const SourceText& source,
+                                          TableDiagnostics& diagnostics) {
+  return RowFilter(csv, columns, bounds).select_rows(source, diagnostics);
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Which rows of a table are lives: neither sums and averages nor remarks and repeated names.
+// Selects the data rows of a table, leaving out totals, statistics, remarks and repeated headers.
 #pragma once
 
 #include <vector>
@@ -9,16 +9,16 @@
 namespace nines {
 
 struct TableBounds {
-  std::size_t heading = 0;  ///< row with the names of the columns
-  std::size_t first = 0;    ///< row below them, and below one with their units
-  std::size_t end = 0;      ///< row behind the last
-  std::size_t time = 0;     ///< where the times or dates stand in a row
+  std::size_t header_row = 0;
+  std::size_t first_data_row = 0;   ///< follows the header and the optional row of units
+  std::size_t end_row = 0;          ///< one past the last row
+  std::size_t time_cell_index = 0;  ///< position in each row of the main duration or date
 };
 
-/// Says which rows are left out.
-std::vector<std::size_t> rows_of_lives(const CellTable& cells,
-                                       const std::vector<TableColumn>& columns,
-                                       const TableBounds& bounds, const Source& source,
-                                       TableMessages& messages);
+/// Returns the indices of the data rows, and reports the omitted rows to `diagnostics`.
+std::vector<std::size_t> select_data_rows(const CsvTable& csv,
+                                          const std::vector<TableColumn>& columns,
+                                          const TableBounds& bounds, const SourceText& source,
+                                          TableDiagnostics& diagnostics);
 
 }  // namespace nines

@@ -11,559 +11,602 @@
 #include "studies/fit/periods.hpp"
 #include "studies/fit/rows.hpp"
 #include "studies/fit/usage.hpp"
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostLives = 20'000'000;
+constexpr std::size_t kMaxLifetimes = 20'000'000;
 
-CommaIn comma_by(const std::string& decimal) {
-  return decimal == "," ? CommaIn::number : decimal == "." ? CommaIn::row : CommaIn::unknown;
+CommaRole comma_role_for(const std::string& decimal) {
+  return decimal == ","   ? CommaRole::decimal_mark
+         : decimal == "." ? CommaRole::separator
+                          : CommaRole::unknown;
 }
 
 class LifetimeReader {
  public:
-  LifetimeReader(const std::string& path, std::string text, const TableColumns& asked)
-      : other_file_(what_else(text)),
-        table_{Source(path, as_utf8(std::move(text))), {}, {}, {}, {}},
-        asked_(asked),
-        cells_(table_.source.text(), comma_by(asked.decimal)),
-        messages_(table_.source),
-        readings_(asked, cells_.separator(), messages_) {}
+  LifetimeReader(const std::string& path, std::string text, const TableOptions& options)
+      : non_csv_format_(detect_other_format(text)),
+        result_{SourceText(path, convert_to_utf8(std::move(text))), {}, {}, {}, {}},
+        options_(options),
+        csv_(result_.source.text(), comma_role_for(options.decimal_mark)),
+        diagnostics_(result_.source),
+        detector_(options, csv_.separator(), diagnostics_) {}
 
   ObservedTable read() {
-    if (!other_file_.empty()) {
-      messages_.error(Place{0, 0}, fmt::format("the file is {}", other_file_),
-                      "save the table as CSV");
-    } else if (cells_.unclosed_quote()) {
-      messages_.error(*cells_.unclosed_quote(), "the quote of this cell is not closed",
-                      "close the quote; a quote inside a text is written twice");
-    } else if (cells_.rows() == 0) {
-      messages_.error(Place{0, 0}, "there is no row",
-                      "write a time in each line, or a table with a header");
-    } else if (is_list()) {
-      read_list();
+    if (!non_csv_format_.empty()) {
+      diagnostics_.add_error(SourceSpan{0, 0}, fmt::format("the file is {}", non_csv_format_),
+                             "save the table as CSV");
+    } else if (csv_.unclosed_quote()) {
+      diagnostics_.add_error(*csv_.unclosed_quote(), "the quote of this cell is not closed",
+                             "close the quote; a quote inside a text is written twice");
+    } else if (csv_.row_count() == 0) {
+      diagnostics_.add_error(SourceSpan{0, 0}, "there is no row",
+                             "write a time in each line, or a table with a header");
+    } else if (is_plain_list()) {
+      read_plain_list();
     } else {
       read_table();
     }
-    tell_cells();
-    table_.diagnostics = messages_.sorted();
-    if (messages_.has_errors()) table_.groups.clear();
-    return std::move(table_);
+    report_cell_problems();
+    result_.diagnostics = diagnostics_.sorted();
+    if (diagnostics_.has_errors()) result_.groups.clear();
+    return std::move(result_);
   }
 
  private:
-  using Index = std::optional<std::size_t>;
+  using ColumnIndex = std::optional<std::size_t>;
 
-  /// A few faults in a long table are left out; more may mean that it is read wrongly.
-  void refuse(const CellsToTell& cells, const std::string& what, const std::string& hint) {
-    constexpr std::size_t kFew = 50;  // rows for each fault
-    if (cells.count * kFew > rows_.size()) {
-      messages_.error(cells, what, hint);
+  /// Warns of bad cells in up to 2 % of the rows. More are an error: the table may be misread.
+  void report_bad_cells(const FlaggedCells& cells, const std::string& message,
+                        const std::string& hint) {
+    constexpr std::size_t kMinRowsPerBadCell = 50;
+    if (cells.count * kMinRowsPerBadCell > data_rows_.size()) {
+      diagnostics_.add_error(cells, message, hint);
     } else if (cells.count > 0) {
-      messages_.warn(
-          cells, fmt::format("'{}' {} and is left out", table_.source.at(cells.first), what), hint);
+      diagnostics_.add_warning(
+          cells,
+          fmt::format("'{}' {} and is left out", result_.source.text_at(cells.first_span), message),
+          hint);
     }
   }
 
-  void tell_cells() {
-    messages_.warn(faults_.without_time, "what has no time is left out");
-    refuse(faults_.no_times, "is no time above 0", "write 812.5 or 812.5d");
-    refuse(faults_.other_marks, "has another decimal mark than the others",
-           mark_ == DecimalMark::comma ? "write a comma there" : "write a point there");
-    refuse(faults_.no_dates, "is no date", "write dates as 2024-03-01");
-    refuse(faults_.backwards, "is before it began", "correct the date");
-    refuse(no_ages_, "is no age", "write 0 for what was observed from new");
-    messages_.warn(never_observed_, "what ended before its observation began is left out");
-    tell_incidents();
-    if (faults_.zeros.count == 0 || messages_.has_errors()) return;
-    const bool some = lift_zeros(&ObservedGroup::lives) && lift_zeros(&ObservedGroup::repairs);
-    if (some) {
-      messages_.warn(faults_.zeros, "a time of 0 is read as half of the shortest other");
+  void report_cell_problems() {
+    diagnostics_.add_warning(problems_.missing_times, "what has no time is left out");
+    report_bad_cells(problems_.invalid_times, "is no time above 0", "write 812.5 or 812.5d");
+    report_bad_cells(
+        problems_.wrong_decimal_marks, "has another decimal mark than the others",
+        decimal_mark_ == DecimalMark::comma ? "write a comma there" : "write a point there");
+    report_bad_cells(problems_.invalid_dates, "is no date", "write dates as 2024-03-01");
+    report_bad_cells(problems_.reversed_dates, "is before it began", "correct the date");
+    report_bad_cells(invalid_entry_ages_, "is no age", "write 0 for what was observed from new");
+    diagnostics_.add_warning(ended_before_entry_,
+                             "what ended before its observation began is left out");
+    report_incident_warnings();
+    if (problems_.zero_times.count == 0 || diagnostics_.has_errors()) return;
+    const bool replaced = replace_zero_times(&ObservedGroup::lifetimes) &&
+                          replace_zero_times(&ObservedGroup::repair_times);
+    if (replaced) {
+      diagnostics_.add_warning(problems_.zero_times,
+                               "a time of 0 is read as half of the shortest other");
     } else {
-      messages_.error(faults_.zeros, "is no time above 0", "write 812.5 or 812.5d");
+      diagnostics_.add_error(problems_.zero_times, "is no time above 0", "write 812.5 or 812.5d");
     }
   }
 
-  void tell_incidents() {
-    if (open_incidents_.count > 0 && asked_.until.empty() && periods_.end_of_observation_s()) {
-      messages_.warn(
+  void report_incident_warnings() {
+    if (open_incidents_.count > 0 && options_.until_date.empty() &&
+        period_reader_.end_of_observation_s()) {
+      diagnostics_.add_warning(
           open_incidents_,
           fmt::format(
               "an incident without an end counts as still open on {}, the last date of the table",
-              spelled_date(*periods_.end_of_observation_s())),
+              format_long_date(*period_reader_.end_of_observation_s())),
           "add --until with the date and time of the export");
     }
-    messages_.warn(just_opened_, "an incident that is open since the last date is left out",
-                   "add --until with the date and time of the export");
+    diagnostics_.add_warning(opened_at_end_,
+                             "an incident that is open since the last date is left out",
+                             "add --until with the date and time of the export");
     if (unknown_states_.count == 0) return;
-    messages_.warn(unknown_states_,
-                   fmt::format("'{}' says neither open nor closed, and is not used",
-                               table_.source.at(unknown_states_.first)),
-                   "add --failed with the words that mean closed");
+    diagnostics_.add_warning(unknown_states_,
+                             fmt::format("'{}' says neither open nor closed, and is not used",
+                                         result_.source.text_at(unknown_states_.first_span)),
+                             "add --failed with the words that mean closed");
   }
 
-  /// A time that is 0 was less than the smallest step. False: there is no other.
-  bool lift_zeros(std::vector<Lifetime> ObservedGroup::*lives) {
-    bool some = false;
+  /// Replaces each time of 0, which is below the data's resolution, by half the shortest positive
+  /// time. Returns false if there are zeros but no positive time.
+  bool replace_zero_times(std::vector<Lifetime> ObservedGroup::*series) {
+    bool has_zero = false;
     double shortest_s = 1e300;
-    for (const ObservedGroup& group : table_.groups) {
-      for (const Lifetime& life : group.*lives) {
-        some = some || life.time_s == 0;
-        if (life.time_s > 0) shortest_s = std::min(shortest_s, life.time_s);
+    for (const ObservedGroup& group : result_.groups) {
+      for (const Lifetime& lifetime : group.*series) {
+        has_zero = has_zero || lifetime.time_s == 0;
+        if (lifetime.time_s > 0) shortest_s = std::min(shortest_s, lifetime.time_s);
       }
     }
-    for (ObservedGroup& group : table_.groups) {
-      for (Lifetime& life : group.*lives) {
-        if (life.time_s == 0) life.time_s = 0.5 * shortest_s;
+    for (ObservedGroup& group : result_.groups) {
+      for (Lifetime& lifetime : group.*series) {
+        if (lifetime.time_s == 0) lifetime.time_s = 0.5 * shortest_s;
       }
     }
-    return !some || shortest_s < 1e300;
+    return !has_zero || shortest_s < 1e300;
   }
 
-  // Times alone ----------------------------------------------------------------------------------
+  // ---- Plain lists of times ----
 
-  /// "# hours", "# days to failure": above times it is their name, and no comment.
-  static bool names_unit(std::string_view comment) {
-    const std::vector<std::string> words = words_of(comment);
-    const bool of_times = rank_as(Role::life, words) > 0 || rank_as(Role::repair, words) > 0;
-    return (of_times && unit_in_name(comment).size_s) ||
-           (!words.empty() && seconds_of_unit(words.back()));
+  /// Returns true for a comment, such as "# hours" or "# days to failure", that acts as a header.
+  static bool is_unit_comment(std::string_view comment) {
+    const std::vector<std::string> words = split_folded_words(comment);
+    const bool mentions_duration =
+        role_rank(ColumnRole::lifetime, words) > 0 || role_rank(ColumnRole::repair_time, words) > 0;
+    return (mentions_duration && parse_header_unit(comment).unit_s) ||
+           (!words.empty() && seconds_per_unit(words.back()));
   }
 
-  bool is_list() const {
+  bool is_plain_list() const {
     std::size_t first = 0;
-    for (; first + 1 < cells_.rows() && is_remark(cells_.cell(first, 0).text); ++first) {
-      for (std::size_t c = 0; c < cells_.width(first); ++c) {
-        if (names_unit(cells_.cell(first, c).text)) return false;
+    for (; first + 1 < csv_.row_count() && is_remark(csv_.cell(first, 0).text); ++first) {
+      for (std::size_t c = 0; c < csv_.column_count(first); ++c) {
+        if (is_unit_comment(csv_.cell(first, c).text)) return false;
       }
     }
-    for (std::size_t c = 0; c < cells_.width(first); ++c) {
-      const std::string_view text = cells_.cell(first, c).text;
-      if (!time_of_cell(text, DecimalMark::point, 0.0) &&
-          !time_of_cell(text, DecimalMark::comma, 0.0)) {
+    for (std::size_t c = 0; c < csv_.column_count(first); ++c) {
+      const std::string_view text = csv_.cell(first, c).text;
+      if (!parse_cell_duration(text, DecimalMark::point, 0.0) &&
+          !parse_cell_duration(text, DecimalMark::comma, 0.0)) {
         return false;
       }
     }
-    const bool below_names = first > 0 && cells_.width(first) == cells_.width(first - 1);
-    return cells_.width(first) == 1 || (cells_.rows() == first + 1 && !below_names);
+    const bool follows_header =
+        first > 0 && csv_.column_count(first) == csv_.column_count(first - 1);
+    return csv_.column_count(first) == 1 || (csv_.row_count() == first + 1 && !follows_header);
   }
 
-  void read_list() {
-    CellsBelow list;
-    CellsToTell remarks;
-    for (std::size_t r = 0; r < cells_.rows(); ++r) {
-      for (std::size_t c = 0; c < cells_.width(r); ++c) {
-        const TableCell cell = cells_.cell(r, c);
+  void read_plain_list() {
+    ColumnCells list;
+    FlaggedCells remarks;
+    for (std::size_t r = 0; r < csv_.row_count(); ++r) {
+      for (std::size_t c = 0; c < csv_.column_count(r); ++c) {
+        const CsvCell cell = csv_.cell(r, c);
         if (is_remark(cell.text)) {
-          remarks.add(cell.place, table_.source);
-          break;  // a comment may have commas
+          remarks.add(cell.span, result_.source);
+          break;  // the remaining cells belong to the comment
         }
         list.cells.push_back(cell);
       }
     }
-    list.heading = list.cells[0].place;
-    if (cells_.comma_is_doubtful()) {
-      messages_.error(list.heading,
-                      fmt::format("'{}' is one number or two cells", list.cells[0].text),
-                      "add --decimal , if it is one; else write the names of the columns above");
+    list.header_span = list.cells[0].span;
+    if (csv_.is_comma_ambiguous()) {
+      diagnostics_.add_error(
+          list.header_span, fmt::format("'{}' is one number or two cells", list.cells[0].text),
+          "add --decimal , if it is one; else write the names of the columns above");
       return;
     }
-    messages_.warn(remarks, "a remark is left out");
-    mark_ = readings_.decimal_mark({&list});
-    const double unit_s = readings_.unit_of(list, CellReadings::Unit::of_life, mark_, {});
-    for (const TableCell& cell : list.cells) {
-      if (is_nothing(cell.text)) {
-        faults_.without_time.add(cell.place, table_.source);
-      } else if (const auto life = time_in(cell, mark_, unit_s)) {
-        group("").lives.push_back(*life);
+    diagnostics_.add_warning(remarks, "a remark is left out");
+    decimal_mark_ = detector_.detect_decimal_mark({&list});
+    const double unit_s =
+        detector_.detect_unit_s(list, FormatDetector::TimeKind::lifetime, decimal_mark_, {});
+    for (const CsvCell& cell : list.cells) {
+      if (is_missing_value(cell.text)) {
+        problems_.missing_times.add(cell.span, result_.source);
+      } else if (const auto lifetime = read_duration(cell, decimal_mark_, unit_s)) {
+        find_or_add_group("").lifetimes.push_back(*lifetime);
       }
     }
-    ask_for_sum(list);
-    table_.read_as = "one column of times that ended";
+    warn_if_last_is_total(list);
+    result_.usage_summary = "one column of times that ended";
   }
 
-  // A table --------------------------------------------------------------------------------------
+  // ---- Tables with a header ----
 
   void read_table() {
-    const auto heading = heading_row(cells_, asked_);
-    if (!heading) {
-      messages_.error(cells_.cell(0, 0).place, "the columns have no names",
-                      "write them in the first line, such as days,status");
+    const auto header_row = find_header_row(csv_, options_);
+    if (!header_row) {
+      diagnostics_.add_error(csv_.cell(0, 0).span, "the columns have no names",
+                             "write them in the first line, such as days,status");
       return;
     }
-    const std::size_t end = end_of_table(cells_, *heading);
-    columns_ = columns_below(cells_, *heading, end);
-    if (end == *heading + 1) {
-      messages_.error(columns_[0].heading.place, "there is no row below the names of the columns");
+    const std::size_t end_row = find_table_end(csv_, *header_row);
+    columns_ = profile_columns(csv_, *header_row, end_row);
+    if (end_row == *header_row + 1) {
+      diagnostics_.add_error(columns_[0].header_cell.span,
+                             "there is no row below the names of the columns");
       return;
     }
-    Diagnostics found;
-    roles_ = roles_of(columns_, asked_, found);
-    messages_.take(found);
-    if (messages_.has_errors()) return;
-    if (end < cells_.rows()) {
-      messages_.warn(cells_.cell(end, 0).place, "another table begins here and is left out",
-                     "save it in a file of its own");
+    Diagnostics role_diagnostics;
+    roles_ = assign_roles(columns_, options_, role_diagnostics);
+    diagnostics_.add_all(role_diagnostics);
+    if (diagnostics_.has_errors()) return;
+    if (end_row < csv_.row_count()) {
+      diagnostics_.add_warning(csv_.cell(end_row, 0).span,
+                               "another table begins here and is left out",
+                               "save it in a file of its own");
     }
-    // An open incident has a begin, but perhaps no duration yet.
-    const Index time = roles_.life                        ? roles_.life
-                       : roles_.repair && !roles_.outages ? roles_.repair
-                       : roles_.begun                     ? roles_.begun
-                                                          : roles_.failed;
-    std::size_t first = *heading + 1;
-    if (has_units(first)) units_row_ = first++;
-    rows_ = rows_of_lives(cells_, columns_, {*heading, first, end, columns_[*time].at},
-                          table_.source, messages_);
-    tell_above(*heading);
-    if (!messages_.has_errors()) read_rows();
+    // In an outage log, identify data rows by date: an open incident may have no duration yet.
+    const ColumnIndex time_column = roles_.lifetime ? roles_.lifetime
+                                    : roles_.repair_time && !roles_.is_outage_log
+                                        ? roles_.repair_time
+                                    : roles_.start_date ? roles_.start_date
+                                                        : roles_.failure_date;
+    std::size_t first_data_row = *header_row + 1;
+    if (is_unit_row(first_data_row)) unit_row_ = first_data_row++;
+    data_rows_ = select_data_rows(
+        csv_, columns_, {*header_row, first_data_row, end_row, columns_[*time_column].cell_index},
+        result_.source, diagnostics_);
+    warn_of_rows_above_header(*header_row);
+    if (!diagnostics_.has_errors()) read_rows();
   }
 
-  /// Titles are no news; a table above may be.
-  void tell_above(std::size_t heading) {
-    CellsToTell above;
-    for (std::size_t r = 0; r < heading; ++r) {
-      const TableCell last = cells_.cell(r, cells_.width(r) - 1);
-      if (cells_.width(r) > 1 && number_of_cell(last.text, mark_)) {
-        above.add(cells_.cell(r, 0).place, table_.source);
+  /// Warns if the skipped rows above the header look like data rather than titles.
+  void warn_of_rows_above_header(std::size_t header_row) {
+    FlaggedCells above;
+    for (std::size_t r = 0; r < header_row; ++r) {
+      const CsvCell last = csv_.cell(r, csv_.column_count(r) - 1);
+      if (csv_.column_count(r) > 1 && parse_cell_number(last.text, decimal_mark_)) {
+        above.add(csv_.cell(r, 0).span, result_.source);
       }
     }
     if (above.count > 1)
-      messages_.warn(above, "what is above the names of the columns is left out");
+      diagnostics_.add_warning(above, "what is above the names of the columns is left out");
   }
 
-  TableCell cell(std::size_t row, std::size_t column) const {
-    return cells_.cell(row, columns_[column].at);
+  CsvCell cell(std::size_t row, std::size_t column) const {
+    return csv_.cell(row, columns_[column].cell_index);
   }
 
-  /// "days" below "age": a second row of the heading.
-  bool has_units(std::size_t row) const {
-    for (const Index column : {roles_.life, roles_.repair}) {
+  /// Returns true if `row` is a second header row that holds units, such as "days" under "age".
+  bool is_unit_row(std::size_t row) const {
+    for (const ColumnIndex column : {roles_.lifetime, roles_.repair_time}) {
       if (!column) continue;
-      const auto words = words_of(cell(row, *column).text);
-      if (words.size() == 1 && seconds_of_unit(words[0])) return true;
+      const auto words = split_folded_words(cell(row, *column).text);
+      if (words.size() == 1 && seconds_per_unit(words[0])) return true;
     }
     return false;
   }
 
-  CellsBelow below(std::size_t column) const {
-    CellsBelow cells{columns_[column].name, columns_[column].heading.place, {}};
-    cells.cells.reserve(rows_.size());
-    for (const std::size_t row : rows_) cells.cells.push_back(cell(row, column));
+  ColumnCells column_cells(std::size_t column) const {
+    ColumnCells cells{columns_[column].name, columns_[column].header_cell.span, {}};
+    cells.cells.reserve(data_rows_.size());
+    for (const std::size_t row : data_rows_) cells.cells.push_back(cell(row, column));
     return cells;
   }
 
-  /// A column with times, ready to be read.
-  struct Times {
-    CellsBelow column;
+  /// The cells of a column of durations, and the unit for cells that do not state one.
+  struct DurationColumn {
+    ColumnCells column_data;
     double unit_s = 0.0;
   };
 
   void read_rows() {
-    read_numbers();
-    read_dates();
-    if (roles_.status) read_status();
-    if (roles_.incident_state && !asked_.failed.empty() && !roles_.has_lives()) {
-      ended_ = readings_.words_for_failed(below(*roles_.incident_state));
+    prepare_duration_columns();
+    prepare_date_columns();
+    if (roles_.status) prepare_status_column();
+    if (roles_.incident_state && !options_.failure_words.empty() && !roles_.has_lifetimes()) {
+      event_by_status_ = detector_.classify_statuses(column_cells(*roles_.incident_state));
     }
-    if (messages_.has_errors()) return;
+    if (diagnostics_.has_errors()) return;
     drop_implausible_entry();
-    for (std::size_t i = 0; i < rows_.size(); ++i) read_row(i);
-    tell_usage();
-    if (columns_.size() == 1) ask_for_sum(life_.column);
+    for (std::size_t i = 0; i < data_rows_.size(); ++i) read_row(i);
+    report_column_usage();
+    if (columns_.size() == 1) warn_if_last_is_total(lifetime_column_.column_data);
   }
 
-  /// Finds the decimal mark and the units of the columns with times.
-  void read_numbers() {
-    const Index entry = roles_.entry_is_date ? Index() : roles_.entry;
-    std::vector<const CellsBelow*> numbers;
-    for (const auto& [at, times] :
-         {std::pair(roles_.life, &life_), {roles_.repair, &repair_}, {entry, &entry_}}) {
-      if (!at) continue;
-      times->column = below(*at);
-      numbers.push_back(&times->column);
+  /// Loads the lifetime, repair and entry columns, and detects their decimal mark and units.
+  void prepare_duration_columns() {
+    const ColumnIndex entry = roles_.entry_is_date ? ColumnIndex() : roles_.entry;
+    std::vector<const ColumnCells*> numeric_columns;
+    for (const auto& [column_index, durations] : {std::pair(roles_.lifetime, &lifetime_column_),
+                                                  {roles_.repair_time, &repair_column_},
+                                                  {entry, &entry_column_}}) {
+      if (!column_index) continue;
+      durations->column_data = column_cells(*column_index);
+      numeric_columns.push_back(&durations->column_data);
     }
-    if (!numbers.empty()) mark_ = readings_.decimal_mark(numbers);
-    const auto unit_below = [&](std::size_t column) {
-      return units_row_ ? cell(*units_row_, column).text : std::string_view();
+    if (!numeric_columns.empty()) decimal_mark_ = detector_.detect_decimal_mark(numeric_columns);
+    const auto unit_row_text = [&](std::size_t column) {
+      return unit_row_ ? cell(*unit_row_, column).text : std::string_view();
     };
-    using Unit = CellReadings::Unit;
-    if (roles_.life) {
-      life_.unit_s =
-          readings_.unit_of(life_.column, Unit::of_life, mark_, unit_below(*roles_.life));
+    using TimeKind = FormatDetector::TimeKind;
+    if (roles_.lifetime) {
+      lifetime_column_.unit_s =
+          detector_.detect_unit_s(lifetime_column_.column_data, TimeKind::lifetime, decimal_mark_,
+                                  unit_row_text(*roles_.lifetime));
     }
-    if (roles_.repair) {
-      repair_.unit_s =
-          readings_.unit_of(repair_.column, Unit::of_repair, mark_, unit_below(*roles_.repair));
+    if (roles_.repair_time) {
+      repair_column_.unit_s =
+          detector_.detect_unit_s(repair_column_.column_data, TimeKind::repair, decimal_mark_,
+                                  unit_row_text(*roles_.repair_time));
     }
     if (!entry) return;
-    const auto has_no_unit = [&](const TableCell& one) {
-      const auto time = time_of_cell(one.text, mark_, 0.0);
+    const auto has_no_unit = [&](const CsvCell& csv_cell) {
+      const auto time = parse_cell_duration(csv_cell.text, decimal_mark_, 0.0);
       return time && !time->has_unit;
     };
-    const bool life_has_unit = std::ranges::any_of(life_.column.cells, has_no_unit);
-    entry_.unit_s =
-        readings_.unit_of_entry(entry_.column, mark_, unit_below(*entry),
-                                life_has_unit ? std::optional(life_.unit_s) : std::nullopt);
+    const bool uses_column_unit =
+        std::ranges::any_of(lifetime_column_.column_data.cells, has_no_unit);
+    entry_column_.unit_s = detector_.detect_entry_unit_s(
+        entry_column_.column_data, decimal_mark_, unit_row_text(*entry),
+        uses_column_unit ? std::optional(lifetime_column_.unit_s) : std::nullopt);
   }
 
-  /// A column "entry" that often exceeds the lifetimes is something else, such as a serial number.
+  /// Drops an inferred entry column that often exceeds the lifetime; it may be a serial number.
   void drop_implausible_entry() {
-    constexpr std::size_t kRowsForEachMistake = 10;
-    if (!asked_.entry.empty() || entry_.column.cells.empty() || !roles_.life) return;
-    const auto seconds = [&](const Times& times, std::size_t i) {
-      const auto time = time_of_cell(times.column.cells[i].text, mark_, times.unit_s);
-      return time ? time->amount * (time->has_unit ? 1.0 : times.unit_s) : std::nan("");
+    constexpr std::size_t kMinRowsPerLateEntry = 10;
+    if (!options_.entry_column.empty() || entry_column_.column_data.cells.empty() ||
+        !roles_.lifetime)
+      return;
+    const auto seconds = [&](const DurationColumn& durations, std::size_t i) {
+      const auto time =
+          parse_cell_duration(durations.column_data.cells[i].text, decimal_mark_, durations.unit_s);
+      return time ? time->amount * (time->has_unit ? 1.0 : durations.unit_s) : std::nan("");
     };
-    std::size_t later = 0;
-    for (std::size_t i = 0; i < rows_.size(); ++i)
-      later += seconds(entry_, i) > seconds(life_, i) ? 1 : 0;
-    if (later < 2 || later * kRowsForEachMistake <= rows_.size()) return;
-    messages_.warn(entry_.column.heading,
-                   fmt::format("'{}' is not used as the age at which observation began: it exceeds "
-                               "'{}' in {} rows",
-                               entry_.column.name, life_.column.name, later),
-                   "if the times count from that age, add it to them; else add --entry none");
+    std::size_t late_entries = 0;
+    for (std::size_t i = 0; i < data_rows_.size(); ++i)
+      late_entries += seconds(entry_column_, i) > seconds(lifetime_column_, i) ? 1 : 0;
+    if (late_entries < 2 || late_entries * kMinRowsPerLateEntry <= data_rows_.size()) return;
+    diagnostics_.add_warning(
+        entry_column_.column_data.header_span,
+        fmt::format("'{}' is not used as the age at which observation began: it exceeds "
+                    "'{}' in {} rows",
+                    entry_column_.column_data.name, lifetime_column_.column_data.name,
+                    late_entries),
+        "if the times count from that age, add it to them; else add --entry none");
     roles_.entry.reset();
   }
 
-  void tell_usage() {
-    const ColumnUsage usage = usage_of(columns_, roles_);
-    table_.read_as = usage.used;
-    for (const std::size_t i : usage.unused) {
+  void report_column_usage() {
+    const ColumnUsage usage = describe_column_usage(columns_, roles_);
+    result_.usage_summary = usage.summary;
+    for (const std::size_t i : usage.unused_columns) {
       const TableColumn& c = columns_[i];
-      table_.unused.push_back(c.name);
-      if (c.planned_work.empty() || roles_.by) continue;
-      messages_.warn(
-          c.heading.place,
+      result_.unused_columns.push_back(c.name);
+      if (c.maintenance_text.empty() || roles_.group) continue;
+      diagnostics_.add_warning(
+          c.header_cell.span,
           fmt::format("'{}' has '{}', which is fitted together with the failures", c.name,
-                      c.planned_work),
-          fmt::format("remove the rows of planned work, or add --by {}", shell_word(c.name)));
+                      c.maintenance_text),
+          fmt::format("remove the rows of planned work, or add --by {}", shell_quote(c.name)));
     }
   }
 
-  /// A last number without a name that is the sum of the others.
-  void ask_for_sum(const CellsBelow& column) {
+  /// Warns if the last value equals the sum of the others, and so may be an unlabelled total.
+  void warn_if_last_is_total(const ColumnCells& column) {
     double sum = 0.0;
     double last = 0.0;
-    for (const TableCell& cell : column.cells) {
+    for (const CsvCell& cell : column.cells) {
       sum += last;
-      last = time_of_cell(cell.text, mark_, 0.0).value_or(CellTime{}).amount;
+      last = parse_cell_duration(cell.text, decimal_mark_, 0.0).value_or(CellDuration{}).amount;
     }
     if (column.cells.size() > 3 && std::fabs(last - sum) < 1e-9 * sum) {
-      messages_.warn(column.cells.back().place, "the last time is the sum of the others",
-                     "take the line out if it is no lifetime");
+      diagnostics_.add_warning(column.cells.back().span, "the last time is the sum of the others",
+                               "take the line out if it is no lifetime");
     }
   }
 
-  void read_dates() {
-    std::vector<std::size_t> dates;  // in the order in which they should follow each other
-    for (const Index column : {roles_.begun, roles_.failed, roles_.removed, roles_.restored}) {
+  void prepare_date_columns() {
+    std::vector<std::size_t> dates;  // in the expected chronological order
+    for (const ColumnIndex column :
+         {roles_.start_date, roles_.failure_date, roles_.removal_date, roles_.restore_date}) {
       if (column) dates.push_back(*column);
     }
     if (dates.empty()) return;
-    std::vector<CellsBelow> columns;
-    for (const std::size_t column : dates) columns.push_back(below(column));
-    std::vector<const CellsBelow*> pointers;
-    for (const CellsBelow& column : columns) pointers.push_back(&column);
-    periods_.prepare(readings_.date_order(pointers), asked_.until, rows_, dates);
+    std::vector<ColumnCells> columns;
+    for (const std::size_t column : dates) columns.push_back(column_cells(column));
+    std::vector<const ColumnCells*> pointers;
+    for (const ColumnCells& column : columns) pointers.push_back(&column);
+    period_reader_.set_observation_end(detector_.detect_date_order(pointers), options_.until_date,
+                                       data_rows_, dates);
   }
 
-  void read_status() {
-    CellsBelow status = below(*roles_.status);
-    if (roles_.life) {  // what has no time need not say more
+  void prepare_status_column() {
+    ColumnCells status = column_cells(*roles_.status);
+    if (roles_.lifetime) {  // ignore the status of rows without a lifetime
       std::size_t kept = 0;
       for (std::size_t i = 0; i < status.cells.size(); ++i) {
-        if (!is_nothing(life_.column.cells[i].text)) status.cells[kept++] = status.cells[i];
+        if (!is_missing_value(lifetime_column_.column_data.cells[i].text))
+          status.cells[kept++] = status.cells[i];
       }
       status.cells.resize(kept);
     }
-    ended_ = readings_.words_for_failed(status);
+    event_by_status_ = detector_.classify_statuses(status);
   }
 
   void read_row(std::size_t i) {
-    const std::size_t row = rows_[i];
-    ObservedGroup& of = group(roles_.by ? cell(row, *roles_.by).text : std::string_view());
-    std::optional<Lifetime> lived;
-    if (roles_.life) {
-      const TableCell& time = life_.column.cells[i];
-      if (is_nothing(time.text)) {
-        faults_.without_time.add(time.place, table_.source);
+    const std::size_t row = data_rows_[i];
+    ObservedGroup& row_group =
+        find_or_add_group(roles_.group ? cell(row, *roles_.group).text : std::string_view());
+    std::optional<Lifetime> lifetime;
+    if (roles_.lifetime) {
+      const CsvCell& time = lifetime_column_.column_data.cells[i];
+      if (is_missing_value(time.text)) {
+        problems_.missing_times.add(time.span, result_.source);
       } else {
-        lived = time_in(time, mark_, life_.unit_s);
-        if (lived && lived->ended) lived->ended = has_ended(row);
+        lifetime = read_duration(time, decimal_mark_, lifetime_column_.unit_s);
+        if (lifetime && lifetime->is_uncensored) lifetime->is_uncensored = has_event(row);
       }
-    } else if (roles_.has_lives_by_dates()) {
-      lived = between_dates(row);
+    } else if (roles_.has_dated_lifetimes()) {
+      lifetime = read_dated_lifetime(row);
     }
-    if (lived && read_entry(row, *lived)) add(of.lives, *lived, row);
-    // Where nothing was repaired, people write 0.
-    const bool has_none =
-        roles_.repair && lived && !lived->ended && cell(row, *roles_.repair).text == "0";
-    if (has_none) return;
-    if (const auto repair = repair_in(row)) of.repairs.push_back(*repair);
+    if (lifetime && read_entry(row, *lifetime)) add_repeated(row_group.lifetimes, *lifetime, row);
+    // A repair time of 0 beside a censored lifetime means that there was no repair.
+    const bool has_no_repair = roles_.repair_time && lifetime && !lifetime->is_uncensored &&
+                               cell(row, *roles_.repair_time).text == "0";
+    if (has_no_repair) return;
+    if (const auto repair = read_repair_time(row)) row_group.repair_times.push_back(*repair);
   }
 
-  /// Sets the age at which observation began. Returns false if the row must be left out.
-  bool read_entry(std::size_t row, Lifetime& life) {
+  /// Sets `lifetime.entry_s`, the left-truncation age. Returns false if the row must be left out.
+  bool read_entry(std::size_t row, Lifetime& lifetime) {
     if (!roles_.entry) return true;
-    const TableCell entry = cell(row, *roles_.entry);
-    if (is_nothing(entry.text)) return true;  // observed from new
+    const CsvCell entry = cell(row, *roles_.entry);
+    if (is_missing_value(entry.text)) return true;  // no entry: observed from age 0
     if (roles_.entry_is_date) {
-      const auto begun = periods_.instant(row, *roles_.begun);
-      const auto entered = periods_.instant(row, *roles_.entry);
-      if (!begun || !entered) return false;
-      life.entry_s = std::max(0.0, *entered - *begun);
+      const auto start_s = period_reader_.read_timestamp_s(row, *roles_.start_date);
+      const auto entry_date_s = period_reader_.read_timestamp_s(row, *roles_.entry);
+      if (!start_s || !entry_date_s) return false;
+      lifetime.entry_s = std::max(0.0, *entry_date_s - *start_s);
     } else {
-      const auto age = time_of_cell(entry.text, mark_, entry_.unit_s);
+      const auto age = parse_cell_duration(entry.text, decimal_mark_, entry_column_.unit_s);
       if (!age || !(age->amount >= 0)) {
-        no_ages_.add(entry.place, table_.source);
+        invalid_entry_ages_.add(entry.span, result_.source);
         return false;
       }
-      life.entry_s = age->amount * (age->has_unit ? 1.0 : entry_.unit_s);
+      lifetime.entry_s = age->amount * (age->has_unit ? 1.0 : entry_column_.unit_s);
     }
-    if (life.entry_s == 0 || life.entry_s < life.time_s) return true;
-    never_observed_.add(entry.place, table_.source);
+    if (lifetime.entry_s == 0 || lifetime.entry_s < lifetime.time_s) return true;
+    ended_before_entry_.add(entry.span, result_.source);
     return false;
   }
 
-  /// Returns the time to repair of a row. That of an open incident is right-censored.
-  std::optional<Lifetime> repair_in(std::size_t row) {
-    const bool has_begin = periods_.has_date(row, roles_.failed);
-    const bool has_end = periods_.has_date(row, roles_.restored);
-    const std::optional<bool> is_over = has_end ? true : incident_is_over(row);
-    if (roles_.repair && !is_nothing(cell(row, *roles_.repair).text)) {
-      const TableCell time = cell(row, *roles_.repair);
-      // Some systems write a duration of 0 until the incident is closed.
-      const bool is_open = !is_over.value_or(!roles_.restored);
+  /// Returns the row's repair time, if any. The time of an open incident is right-censored.
+  std::optional<Lifetime> read_repair_time(std::size_t row) {
+    const bool has_begin = period_reader_.has_date(row, roles_.failure_date);
+    const bool has_end = period_reader_.has_date(row, roles_.restore_date);
+    const std::optional<bool> is_closed = has_end ? true : is_incident_closed(row);
+    if (roles_.repair_time && !is_missing_value(cell(row, *roles_.repair_time).text)) {
+      const CsvCell time = cell(row, *roles_.repair_time);
+      // Some ticket systems write a duration of 0 until the incident is closed.
+      const bool is_open = !is_closed.value_or(!roles_.restore_date);
       if (!is_open || time.text != "0") {
-        auto took = time_in(time, mark_, repair_.unit_s);
-        if (took && is_open) took->ended = false;
-        return took;
+        auto repair = read_duration(time, decimal_mark_, repair_column_.unit_s);
+        if (repair && is_open) repair->is_uncensored = false;
+        return repair;
       }
-    } else if (!roles_.repair && has_begin && has_end) {
-      const auto took_s = periods_.between(row, *roles_.failed, *roles_.restored);
-      return took_s ? std::optional(Lifetime{*took_s}) : std::nullopt;
+    } else if (!roles_.repair_time && has_begin && has_end) {
+      const auto repair_s =
+          period_reader_.read_period_s(row, *roles_.failure_date, *roles_.restore_date);
+      return repair_s ? std::optional(Lifetime{*repair_s}) : std::nullopt;
     }
-    if (has_begin && roles_.restored && !is_over.value_or(false)) return open_incident(row);
-    if (!roles_.has_lives()) {
-      const std::size_t column = roles_.repair ? *roles_.repair : *roles_.failed;
-      faults_.without_time.add(cell(row, column).place, table_.source);
+    if (has_begin && roles_.restore_date && !is_closed.value_or(false))
+      return read_open_incident(row);
+    if (!roles_.has_lifetimes()) {
+      const std::size_t column = roles_.repair_time ? *roles_.repair_time : *roles_.failure_date;
+      problems_.missing_times.add(cell(row, column).span, result_.source);
     }
     return std::nullopt;
   }
 
-  /// A component that was removed instead of repaired was down until then.
-  std::optional<Lifetime> open_incident(std::size_t row) {
-    const bool was_removed =
-        roles_.removed != roles_.restored && periods_.has_date(row, roles_.removed);
-    const auto time_s = was_removed ? periods_.between(row, *roles_.failed, *roles_.removed)
-                                    : periods_.until_end(row, *roles_.failed);
-    CellsToTell& kind = time_s ? open_incidents_ : just_opened_;
-    if (!was_removed) kind.add(cell(row, *roles_.failed).place, table_.source);
+  /// Returns a repair time censored at the component's removal, or else at the end of observation.
+  std::optional<Lifetime> read_open_incident(std::size_t row) {
+    const bool was_removed = roles_.removal_date != roles_.restore_date &&
+                             period_reader_.has_date(row, roles_.removal_date);
+    const auto time_s =
+        was_removed ? period_reader_.read_period_s(row, *roles_.failure_date, *roles_.removal_date)
+                    : period_reader_.read_open_period_s(row, *roles_.failure_date);
+    FlaggedCells& flagged = time_s ? open_incidents_ : opened_at_end_;
+    if (!was_removed) flagged.add(cell(row, *roles_.failure_date).span, result_.source);
     return time_s ? std::optional(Lifetime{*time_s, false}) : std::nullopt;
   }
 
-  /// Returns nullopt if the table does not say.
-  std::optional<bool> incident_is_over(std::size_t row) {
+  /// Returns whether the row's incident is closed, or nullopt if the table does not say.
+  std::optional<bool> is_incident_closed(std::size_t row) {
     if (!roles_.incident_state) return std::nullopt;
-    const TableCell state = cell(row, *roles_.incident_state);
-    if (!roles_.has_lives() && !ended_.empty()) return ended_.at(state.text);
-    const auto is_over = says_incident_is_over(columns_[*roles_.incident_state].words, state.text);
-    if (!is_over && !is_nothing(state.text) && !roles_.has_lives()) {
-      unknown_states_.add(state.place, table_.source);
+    const CsvCell state = cell(row, *roles_.incident_state);
+    if (!roles_.has_lifetimes() && !event_by_status_.empty())
+      return event_by_status_.at(state.text);
+    const auto is_closed =
+        parse_incident_closed(columns_[*roles_.incident_state].name_words, state.text);
+    if (!is_closed && !is_missing_value(state.text) && !roles_.has_lifetimes()) {
+      unknown_states_.add(state.span, result_.source);
     }
-    return is_over;
+    return is_closed;
   }
 
-  void add(std::vector<Lifetime>& lives, const Lifetime& life, std::size_t row) {
+  void add_repeated(std::vector<Lifetime>& lifetimes, const Lifetime& lifetime, std::size_t row) {
     double count = 1.0;
     if (roles_.count) {
-      const TableCell times = cell(row, *roles_.count);
-      count = number_of_cell(times.text, mark_).value_or(-1.0);
+      const CsvCell count_cell = cell(row, *roles_.count);
+      count = parse_cell_number(count_cell.text, decimal_mark_).value_or(-1.0);
       if (count < 0 || count != std::floor(count) ||
-          count + static_cast<double>(lives.size()) > kMostLives) {
-        messages_.error(times.place, fmt::format("'{}' is no count of lifetimes", times.text));
+          count + static_cast<double>(lifetimes.size()) > kMaxLifetimes) {
+        diagnostics_.add_error(count_cell.span,
+                               fmt::format("'{}' is no count of lifetimes", count_cell.text));
         return;
       }
     }
-    lives.insert(lives.end(), static_cast<std::size_t>(count), life);
+    lifetimes.insert(lifetimes.end(), static_cast<std::size_t>(count), lifetime);
   }
 
-  bool has_ended(std::size_t row) const {
+  bool has_event(std::size_t row) const {
     if (roles_.status) {
-      const auto said = ended_.find(cell(row, *roles_.status).text);
-      return said == ended_.end() || said->second;
+      const auto it = event_by_status_.find(cell(row, *roles_.status).text);
+      return it == event_by_status_.end() || it->second;
     }
-    const Index end = roles_.failed ? roles_.failed : roles_.removed;
+    const ColumnIndex end = roles_.failure_date ? roles_.failure_date : roles_.removal_date;
     return !end || !is_open_end(cell(row, *end).text);
   }
 
-  /// From the day on which it began to its failure, its removal or the last day of the table.
-  std::optional<Lifetime> between_dates(std::size_t row) {
-    const TableCell begun = cell(row, *roles_.begun);
-    if (is_nothing(begun.text)) {
-      faults_.without_time.add(begun.place, table_.source);
+  /// Returns the lifetime from the start date to the failure, removal or end of observation.
+  std::optional<Lifetime> read_dated_lifetime(std::size_t row) {
+    const CsvCell start_cell = cell(row, *roles_.start_date);
+    if (is_missing_value(start_cell.text)) {
+      problems_.missing_times.add(start_cell.span, result_.source);
       return std::nullopt;
     }
-    const Index failed = periods_.has_date(row, roles_.failed) ? roles_.failed : Index();
-    const Index end = failed || !periods_.has_date(row, roles_.removed) ? failed : roles_.removed;
-    // Of what has both dates, a removal alone is no failure.
-    const bool ended = roles_.status ? ended_.at(cell(row, *roles_.status).text)
-                                     : end && (failed || !roles_.failed);
-    if (ended && !end) {  // it has failed, and nobody wrote when
-      faults_.without_time.add(begun.place, table_.source);
+    const ColumnIndex failure_column =
+        period_reader_.has_date(row, roles_.failure_date) ? roles_.failure_date : ColumnIndex();
+    const ColumnIndex end = failure_column || !period_reader_.has_date(row, roles_.removal_date)
+                                ? failure_column
+                                : roles_.removal_date;
+    // If the table has a column of failure dates, a removal without a failure is censored.
+    const bool is_event = roles_.status ? event_by_status_.at(cell(row, *roles_.status).text)
+                                        : end && (failure_column || !roles_.failure_date);
+    if (is_event && !end) {  // a failure without a date
+      problems_.missing_times.add(start_cell.span, result_.source);
       return std::nullopt;
     }
-    const auto time_s =
-        end ? periods_.between(row, *roles_.begun, *end) : periods_.until_end(row, *roles_.begun);
-    return time_s ? std::optional(Lifetime{*time_s, ended}) : std::nullopt;
+    const auto time_s = end ? period_reader_.read_period_s(row, *roles_.start_date, *end)
+                            : period_reader_.read_open_period_s(row, *roles_.start_date);
+    return time_s ? std::optional(Lifetime{*time_s, is_event}) : std::nullopt;
   }
 
-  std::optional<Lifetime> time_in(const TableCell& cell, DecimalMark mark, double unit_s) {
-    const auto time = time_of_cell(cell.text, mark, unit_s);
+  std::optional<Lifetime> read_duration(const CsvCell& cell, DecimalMark mark, double unit_s) {
+    const auto time = parse_cell_duration(cell.text, mark, unit_s);
     if (!time || !(time->amount >= 0) || time->amount > 1e15) {
       const DecimalMark other =
           mark == DecimalMark::comma ? DecimalMark::point : DecimalMark::comma;
-      (time_of_cell(cell.text, other, unit_s) && !time ? faults_.other_marks : faults_.no_times)
-          .add(cell.place, table_.source);
+      (parse_cell_duration(cell.text, other, unit_s) && !time ? problems_.wrong_decimal_marks
+                                                              : problems_.invalid_times)
+          .add(cell.span, result_.source);
       return std::nullopt;
     }
-    if (time->amount == 0) faults_.zeros.add(cell.place, table_.source);
-    return Lifetime{time->amount * (time->has_unit ? 1.0 : unit_s), !time->and_more};
+    if (time->amount == 0) problems_.zero_times.add(cell.span, result_.source);
+    return Lifetime{time->amount * (time->has_unit ? 1.0 : unit_s), !time->is_censored};
   }
 
-  ObservedGroup& group(std::string_view name) {
-    const auto [at, fresh] = group_of_.emplace(name, table_.groups.size());
-    if (fresh) table_.groups.push_back({std::string(name), {}, {}});
-    return table_.groups[at->second];
+  ObservedGroup& find_or_add_group(std::string_view name) {
+    const auto [it, inserted] = group_index_by_name_.emplace(name, result_.groups.size());
+    if (inserted) result_.groups.push_back({std::string(name), {}, {}});
+    return result_.groups[it->second];
   }
 
-  std::string other_file_;  ///< what the file is, if it is no table
-  ObservedTable table_;
-  const TableColumns& asked_;
-  CellTable cells_;
-  TableMessages messages_;
-  CellReadings readings_;
+  std::string non_csv_format_;  ///< description of the file's format; empty if it may be CSV
+  ObservedTable result_;
+  const TableOptions& options_;
+  CsvTable csv_;
+  TableDiagnostics diagnostics_;
+  FormatDetector detector_;
   std::vector<TableColumn> columns_;
   ColumnRoles roles_;
-  std::vector<std::size_t> rows_;  ///< of cells_, those with lives
-  Index units_row_;
-  std::unordered_map<std::string_view, std::size_t> group_of_;
-  CellReadings::Ended ended_;
-  DecimalMark mark_ = DecimalMark::point;
-  Times life_, repair_, entry_;
-  CellFaults faults_;
-  CellsToTell no_ages_, never_observed_, open_incidents_, just_opened_, unknown_states_;
-  Periods periods_{{cells_, columns_, roles_, table_.source}, faults_, messages_};
+  std::vector<std::size_t> data_rows_;  ///< indices of the rows of `csv_` that hold observations
+  ColumnIndex unit_row_;
+  std::unordered_map<std::string_view, std::size_t> group_index_by_name_;
+  FormatDetector::EventByStatus event_by_status_;
+  DecimalMark decimal_mark_ = DecimalMark::point;
+  DurationColumn lifetime_column_, repair_column_, entry_column_;
+  CellProblems problems_;
+  FlaggedCells invalid_entry_ages_, ended_before_entry_, open_incidents_, opened_at_end_,
+      unknown_states_;
+  PeriodReader period_reader_{{csv_, columns_, roles_, result_.source}, problems_, diagnostics_};
 };
 
 }  // namespace
 
 ObservedTable read_lifetimes(const std::string& path, std::string text,
-                             const TableColumns& columns) {
-  return LifetimeReader(path, plain_text(std::move(text)), columns).read();
+                             const TableOptions& options) {
+  return LifetimeReader(path, normalize_text(std::move(text)), options).read();
 }
 
 }  // namespace nines

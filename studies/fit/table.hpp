@@ -1,4 +1,4 @@
-// Tables of what has failed, as spreadsheets and statistics programs write them.
+// Reads lifetimes and repair times from CSV files exported by spreadsheets or statistics software.
 #pragma once
 
 #include <string>
@@ -12,20 +12,20 @@ namespace nines {
 
 struct ObservedGroup {
   std::string name;
-  std::vector<Lifetime> lives;
-  std::vector<Lifetime> repairs;
+  std::vector<Lifetime> lifetimes;
+  std::vector<Lifetime> repair_times;
 };
 
 struct ObservedTable {
-  Source source;
-  std::vector<ObservedGroup> groups;    ///< empty if anything is wrong
-  std::string read_as;                  ///< which columns were taken for what
-  std::vector<std::string> unused;      ///< names of the other columns
-  std::vector<Diagnostic> diagnostics;  ///< errors, or else what was left out or assumed
+  SourceText source;
+  std::vector<ObservedGroup> groups;  ///< empty if there are errors
+  std::string usage_summary;          ///< tells the user how each column was used
+  std::vector<std::string> unused_columns;
+  std::vector<Diagnostic> diagnostics;  ///< the errors, or the warnings if there are no errors
 };
 
-/// A table with a header, or times alone, one a line.
+/// Parses `text` as a table with a header, or as a plain list of times. `path` is for messages.
 ObservedTable read_lifetimes(const std::string& path, std::string text,
-                             const TableColumns& columns);
+                             const TableOptions& options);
 
 }  // namespace nines

@@ -6,57 +6,64 @@
 
 namespace nines {
 
-ColumnUsage usage_of(const std::vector<TableColumn>& columns, const ColumnRoles& roles) {
-  using Index = std::optional<std::size_t>;
+ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
+                                  const ColumnRoles& roles) {
+  using ColumnIndex = std::optional<std::size_t>;
   std::set<std::size_t> used;
-  const auto use = [&](const Index& column) {
+  const auto use_column = [&](const ColumnIndex& column) {
     used.insert(*column);
-    const auto clock = roles.clock_of.find(*column);
-    if (clock == roles.clock_of.end()) return columns[*column].name;
-    used.insert(clock->second);
-    return columns[*column].name + " and " + columns[clock->second].name;
+    const auto time_column = roles.time_column_by_date.find(*column);
+    if (time_column == roles.time_column_by_date.end()) return columns[*column].name;
+    used.insert(time_column->second);
+    return columns[*column].name + " and " + columns[time_column->second].name;
   };
-  std::vector<std::string> parts;
-  const auto add = [&](const char* role, const Index& column) {
-    if (column) parts.push_back(role + use(column));
+  std::vector<std::string> phrases;
+  const auto add_phrase = [&](const char* label, const ColumnIndex& column) {
+    if (column) phrases.push_back(label + use_column(column));
   };
-  const Index end = roles.failed ? roles.failed : roles.removed;
-  if (roles.life) {
-    add("times: ", roles.life);
-  } else if (roles.has_lives_by_dates()) {
-    const std::string other_end = roles.failed && roles.removed ? " or " + use(roles.removed) : "";
-    parts.push_back(fmt::format("times: from {} to {}{}", use(roles.begun), use(end), other_end));
+  const ColumnIndex end_column = roles.failure_date ? roles.failure_date : roles.removal_date;
+  if (roles.lifetime) {
+    add_phrase("times: ", roles.lifetime);
+  } else if (roles.has_dated_lifetimes()) {
+    const std::string other_end =
+        roles.failure_date && roles.removal_date ? " or " + use_column(roles.removal_date) : "";
+    phrases.push_back(fmt::format("times: from {} to {}{}", use_column(roles.start_date),
+                                  use_column(end_column), other_end));
   }
   if (roles.status) {
-    add("ended or not: ", roles.status);
-  } else if (roles.life) {
-    parts.push_back(end ? "ended: what has a date in " + use(end) : "all ended");
-  } else if (roles.has_lives_by_dates()) {
-    parts.emplace_back("without a date it still runs");
+    add_phrase("ended or not: ", roles.status);
+  } else if (roles.lifetime) {
+    phrases.push_back(end_column ? "ended: what has a date in " + use_column(end_column)
+                                 : "all ended");
+  } else if (roles.has_dated_lifetimes()) {
+    phrases.emplace_back("without a date it still runs");
   }
   if (roles.entry && roles.entry_is_date) {
-    parts.push_back(fmt::format("age at entry: from {} to {}", use(roles.begun), use(roles.entry)));
+    phrases.push_back(fmt::format("age at entry: from {} to {}", use_column(roles.start_date),
+                                  use_column(roles.entry)));
   } else {
-    add("age at entry: ", roles.entry);
+    add_phrase("age at entry: ", roles.entry);
   }
-  add("how many: ", roles.count);
-  if (roles.repair) {
-    add("repairs: ", roles.repair);
-    if (roles.failed && roles.restored) {
-      parts.push_back(fmt::format("still open: since {}, if without {}", use(roles.failed),
-                                  use(roles.restored)));
+  add_phrase("how many: ", roles.count);
+  if (roles.repair_time) {
+    add_phrase("repairs: ", roles.repair_time);
+    if (roles.failure_date && roles.restore_date) {
+      phrases.push_back(fmt::format("still open: since {}, if without {}",
+                                    use_column(roles.failure_date),
+                                    use_column(roles.restore_date)));
     } else {
-      add("still open: if without ", roles.restored);
+      add_phrase("still open: if without ", roles.restore_date);
     }
-  } else if (roles.failed && roles.restored) {
-    parts.push_back(fmt::format("repairs: from {} to {}", use(roles.failed), use(roles.restored)));
+  } else if (roles.failure_date && roles.restore_date) {
+    phrases.push_back(fmt::format("repairs: from {} to {}", use_column(roles.failure_date),
+                                  use_column(roles.restore_date)));
   }
-  add("open or not: ", roles.incident_state);
-  add("groups: ", roles.by);
-  ColumnUsage usage{fmt::format("{}", fmt::join(parts, "; ")), {}};
+  add_phrase("open or not: ", roles.incident_state);
+  add_phrase("groups: ", roles.group);
+  ColumnUsage usage{fmt::format("{}", fmt::join(phrases, "; ")), {}};
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    if (!used.contains(i) && !columns[i].name.empty() && columns[i].filled > 0) {
-      usage.unused.push_back(i);
+    if (!used.contains(i) && !columns[i].name.empty() && columns[i].filled_count > 0) {
+      usage.unused_columns.push_back(i);
     }
   }
   return usage;

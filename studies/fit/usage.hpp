@@ -9,10 +9,11 @@
 namespace nines {
 
 struct ColumnUsage {
-  std::string used;                 ///< "times: age_days; ended or not: status"
-  std::vector<std::size_t> unused;  ///< columns that have a name and cells
+  std::string summary;                      ///< for example "times: age_days; ended or not: status"
+  std::vector<std::size_t> unused_columns;  ///< indices; omits unnamed and empty columns
 };
 
-ColumnUsage usage_of(const std::vector<TableColumn>& columns, const ColumnRoles& roles);
+ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
+                                  const ColumnRoles& roles);
 
 }  // namespace nines

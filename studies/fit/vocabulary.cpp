@@ -8,145 +8,157 @@
 #include <unordered_set>
 
 #include "topologies/language/csv_times.hpp"
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-struct Phrases {
-  Role role;
+struct RolePhrases {
+  ColumnRole role;
   int rank;
-  std::string_view phrases;  ///< each in one piece: "time to failure" is timetofailure
+  std::string_view phrases;  ///< space-separated; "time to failure" is written timetofailure
 };
 
-// ä is ae here. Korean compounds are also found without 일, 일자, 시간 and the like at their end.
-constexpr std::array kPhrases{
-    Phrases{Role::life, 1, "age ages alter 연령 나이 경과 사용연수 사용년수"},
-    Phrases{Role::life, 2,
-            "lifetime lifetimes lifespan lebensdauer lebenszeit survivaltime survivaldays 수명 "
-            "생존시간 생존기간 생존일수"},
-    Phrases{Role::life, 3, "life survival standzeit"},
-    Phrases{Role::life, 4,
-            "ttf tbf timetofailure timetofail timetoevent timetodeath timebetweenfailures "
-            "failuretime failureage failurehours hourstofailure daystofailure timeatfailure "
-            "hoursatfailure zeitbisausfall zeitbiszumausfall laufzeitbisausfall "
-            "laufzeitbiszumausfall stundenbisausfall tagebisausfall 고장까지시간 고장까지의시간 "
-            "고장까지걸린시간 고장간격 futime followup exit exittime tstop austritt"},
-    Phrases{Role::life, 5,
-            "uptime runtime runhours hoursrun operatingtime operatinghours operationtime "
-            "operationhours operationalhours hoursofoperation hoursoperated servicetime "
-            "servicelife timeinservice daysinservice hoursinservice monthsinservice "
-            "yearsinservice timeinuse daysinuse poweronhours poweronhrs poh exposure betriebszeit "
-            "betriebsdauer betriebsstunden betriebstage betriebsjahre laufzeit einsatzzeit "
-            "einsatzdauer nutzungsdauer 가동시간 가동기간 가동일수 사용시간 사용기간 사용일수 "
-            "운전시간 운영시간 운영기간 운영일수 작동시간 동작시간 운용시간 운용기간"},
-    Phrases{Role::life, kVague, "duration dauer tenure elapsed 기간 지속시간"},
-    Phrases{Role::life, kVague + 1, "time times zeit zeiten 시간"},
-    Phrases{Role::repair, 1,
-            "repair repairs repairtime timetorepair ttr mttr restore restoration timetorestore "
-            "reparatur reparaturzeit reparaturdauer reparaturstunden instandsetzung "
-            "instandsetzungszeit instandsetzungsdauer wiederherstellung wiederherstellungszeit "
-            "wiederherstellungsdauer entstoerzeit entstoerung entstoerungsdauer behebung "
-            "behebungszeit behebungsdauer 수리 복구 정비 조치 보수"},
-    Phrases{Role::repair, 2,
-            "downtime downtimes outage outagetime outageduration recovery recoverytime "
-            "timetorecover timetorecovery timetoresolve timetoresolution resolutiontime fixtime "
-            "timetofix unavailable ausfallzeit ausfallzeiten ausfalldauer stillstand "
-            "stillstandszeit stillstandsdauer stillstandzeit stoerungsdauer stoerdauer stoerzeit "
-            "unterbrechung unterbrechungsdauer 다운타임 중단 중단시간 장애 장애시간 정지 정지시간 "
-            "비가동 비가동시간"},
-    Phrases{
-        Role::entry, 1,
+// Phrases are folded (ä is ae). A name also matches after `strip_date_suffix`: 설치일자 as 설치.
+constexpr std::array kRolePhrases{
+    RolePhrases{ColumnRole::lifetime, 1, "age ages alter 연령 나이 경과 사용연수 사용년수"},
+    RolePhrases{ColumnRole::lifetime, 2,
+                "lifetime lifetimes lifespan lebensdauer lebenszeit survivaltime survivaldays 수명 "
+                "생존시간 생존기간 생존일수"},
+    RolePhrases{ColumnRole::lifetime, 3, "life survival standzeit"},
+    RolePhrases{
+        ColumnRole::lifetime, 4,
+        "ttf tbf timetofailure timetofail timetoevent timetodeath timebetweenfailures "
+        "failuretime failureage failurehours hourstofailure daystofailure timeatfailure "
+        "hoursatfailure zeitbisausfall zeitbiszumausfall laufzeitbisausfall "
+        "laufzeitbiszumausfall stundenbisausfall tagebisausfall 고장까지시간 고장까지의시간 "
+        "고장까지걸린시간 고장간격 futime followup exit exittime tstop austritt"},
+    RolePhrases{
+        ColumnRole::lifetime, 5,
+        "uptime runtime runhours hoursrun operatingtime operatinghours operationtime "
+        "operationhours operationalhours hoursofoperation hoursoperated servicetime "
+        "servicelife timeinservice daysinservice hoursinservice monthsinservice "
+        "yearsinservice timeinuse daysinuse poweronhours poweronhrs poh exposure betriebszeit "
+        "betriebsdauer betriebsstunden betriebstage betriebsjahre laufzeit einsatzzeit "
+        "einsatzdauer nutzungsdauer 가동시간 가동기간 가동일수 사용시간 사용기간 사용일수 "
+        "운전시간 운영시간 운영기간 운영일수 작동시간 동작시간 운용시간 운용기간"},
+    RolePhrases{ColumnRole::lifetime, kVagueRank, "duration dauer tenure elapsed 기간 지속시간"},
+    RolePhrases{ColumnRole::lifetime, kVagueRank + 1, "time times zeit zeiten 시간"},
+    RolePhrases{ColumnRole::repair_time, 1,
+                "repair repairs repairtime timetorepair ttr mttr restore restoration timetorestore "
+                "reparatur reparaturzeit reparaturdauer reparaturstunden instandsetzung "
+                "instandsetzungszeit instandsetzungsdauer wiederherstellung wiederherstellungszeit "
+                "wiederherstellungsdauer entstoerzeit entstoerung entstoerungsdauer behebung "
+                "behebungszeit behebungsdauer 수리 복구 정비 조치 보수"},
+    RolePhrases{
+        ColumnRole::repair_time, 2,
+        "downtime downtimes outage outagetime outageduration recovery recoverytime "
+        "timetorecover timetorecovery timetoresolve timetoresolution resolutiontime fixtime "
+        "timetofix unavailable ausfallzeit ausfallzeiten ausfalldauer stillstand "
+        "stillstandszeit stillstandsdauer stillstandzeit stoerungsdauer stoerdauer stoerzeit "
+        "unterbrechung unterbrechungsdauer 다운타임 중단 중단시간 장애 장애시간 정지 정지시간 "
+        "비가동 비가동시간"},
+    RolePhrases{
+        ColumnRole::entry, 1,
         "entry entered truncation truncated trunc ltrunc tstart startage startingage ageatstart "
         "initialage ageatbegin ageatinstall ageatinstallation ageatpurchase hoursatstart "
         "hoursatinstall observedfrom observedsince observationstart startofobservation "
         "observationbegin firstobserved monitoredfrom monitoredsince monitoringstart "
         "trackedsince eintritt eintrittsalter startalter anfangsalter beobachtungsbeginn "
         "beobachtetab beobachtetseit 관측시작 관찰시작 관측개시 진입 진입연령 시작연령"},
-    Phrases{Role::begun, 1,
-            "installed install insert inserted installation installationdate commissioned "
-            "commissioning deployed "
-            "deployment inservice inservicesince activated activation bought purchased "
-            "purchase delivered einbau eingebaut einbaudatum installiert inbetriebnahme "
-            "inbetriebnahmedatum inbetriebgenommen inbetriebseit angeschafft anschaffung gekauft "
-            "kauf kaufdatum lieferung 설치 도입 투입 구입 구매 납품 가동개시 운영개시 가동시작 "
-            "운영시작 사용개시 사용시작 개통"},
-    Phrases{Role::begun, kVague,
-            "started start starts startdate starttime begin began begun beginning from since "
-            "created opened open firstseen born birth beginn startzeit startdatum von ab seit "
-            "angelegt 시작 개시 부터 발생 최초"},
-    Phrases{Role::failed, 1,
-            "failed failure fail failedat failedon failuredate died death dead broke broken "
-            "crashed ausgefallen ausfall ausfalldatum defekt stoerung stoerungsbeginn "
-            "ausfallbeginn kaputt 고장 고장발생 장애발생 장애시작 파손 사망 불량 down downat "
-            "downsince outagestart outagestarted outagebegin startofoutage downtimestart detected "
-            "occurred reported"},
-    Phrases{Role::removed, 1,
-            "removed remove removal retired retirement decommissioned decommissioning replaced "
-            "replacement swapped uninstalled disposed withdrawn outofservice ausgebaut ausbau "
-            "ausbaudatum entfernt ersetzt ausgetauscht austausch tausch demontiert demontage "
-            "stillgelegt stilllegung ausserbetrieb ausserbetriebnahme ausgemustert 제거 철거 폐기 "
-            "교체 해지 퇴역 탈거"},
-    Phrases{Role::removed, kVague,
-            "ended end ends enddate endtime until to stopped stop stopdate finished finish closed "
-            "close lastseen last ende enddatum endzeit bis beendet geschlossen 종료 까지 끝 완료 "
-            "마감"},
-    Phrases{Role::restored, 1,
-            "restored restoration repaired fixed resolved recovered restoredat repairedat "
-            "resolvedat recovery up upat "
-            "upagain backup outageend outageended endofoutage downtimeend repairdate repairend "
-            "repaircompleted endofrepair reparaturende wiederinbetriebnahme behoben repariert "
-            "wiederhergestellt "
-            "instandgesetzt stoerungsende ausfallende entstoert 복구 수리 해결 복구완료 수리완료 "
-            "조치완료 수리종료 장애종료 장애해소 해소"},
-    Phrases{Role::status, 1, "status zustand 상태"},
-    Phrases{Role::status, 2, "event events ereignis 사건 이벤트"},
-    Phrases{Role::status, 3, "state"},
-    Phrases{Role::status, 4,
-            "censored censoring cens censor rightcensored uncensored zensiert zensierung 중도절단 "
-            "절단 관측중단"},
-    Phrases{Role::status, 5,
-            "failed failure fail fails died death dead deceased broken broke defect defective "
-            "faulty crashed observed eventobserved running runs alive active working survived "
-            "intact stillrunning inuse inservice inoperation operational ended ausgefallen ausfall "
-            "failures defects faults ausfaelle 고장수 고장건수 결함수 defekt kaputt laeuft aktiv "
-            "inbetrieb lebt intakt 고장 고장여부 불량 불량여부 파손 "
-            "사망 사망여부 가동 가동여부 가동중 작동 작동여부 운영여부 운영중 생존 생존여부 "
-            "정상여부 장애여부 사용중 관측"},
-    Phrases{Role::status, kVague,
-            "condition outcome result fate reason cause ergebnis befund grund endreason "
-            "removalreason 결과 사유 원인 구분"},
-    Phrases{Role::count, 1,
-            "count counts freq frequency frequencies quantity qty numberofunits "
-            "units anzahl stueck stueckzahl haeufigkeit menge 수량 개수 건수 대수 빈도 도수"}};
+    RolePhrases{
+        ColumnRole::start_date, 1,
+        "installed install insert inserted installation installationdate commissioned "
+        "commissioning deployed "
+        "deployment inservice inservicesince activated activation bought purchased "
+        "purchase delivered einbau eingebaut einbaudatum installiert inbetriebnahme "
+        "inbetriebnahmedatum inbetriebgenommen inbetriebseit angeschafft anschaffung gekauft "
+        "kauf kaufdatum lieferung 설치 도입 투입 구입 구매 납품 가동개시 운영개시 가동시작 "
+        "운영시작 사용개시 사용시작 개통"},
+    RolePhrases{ColumnRole::start_date, kVagueRank,
+                "started start starts startdate starttime begin began begun beginning from since "
+                "created opened open firstseen born birth beginn startzeit startdatum von ab seit "
+                "angelegt 시작 개시 부터 발생 최초"},
+    RolePhrases{
+        ColumnRole::failure_date, 1,
+        "failed failure fail failedat failedon failuredate died death dead broke broken "
+        "crashed ausgefallen ausfall ausfalldatum defekt stoerung stoerungsbeginn "
+        "ausfallbeginn kaputt 고장 고장발생 장애발생 장애시작 파손 사망 불량 down downat "
+        "downsince outagestart outagestarted outagebegin startofoutage downtimestart detected "
+        "occurred reported"},
+    RolePhrases{
+        ColumnRole::removal_date, 1,
+        "removed remove removal retired retirement decommissioned decommissioning replaced "
+        "replacement swapped uninstalled disposed withdrawn outofservice ausgebaut ausbau "
+        "ausbaudatum entfernt ersetzt ausgetauscht austausch tausch demontiert demontage "
+        "stillgelegt stilllegung ausserbetrieb ausserbetriebnahme ausgemustert 제거 철거 폐기 "
+        "교체 해지 퇴역 탈거"},
+    RolePhrases{
+        ColumnRole::removal_date, kVagueRank,
+        "ended end ends enddate endtime until to stopped stop stopdate finished finish closed "
+        "close lastseen last ende enddatum endzeit bis beendet geschlossen 종료 까지 끝 완료 "
+        "마감"},
+    RolePhrases{
+        ColumnRole::restore_date, 1,
+        "restored restoration repaired fixed resolved recovered restoredat repairedat "
+        "resolvedat recovery up upat "
+        "upagain backup outageend outageended endofoutage downtimeend repairdate repairend "
+        "repaircompleted endofrepair reparaturende wiederinbetriebnahme behoben repariert "
+        "wiederhergestellt "
+        "instandgesetzt stoerungsende ausfallende entstoert 복구 수리 해결 복구완료 수리완료 "
+        "조치완료 수리종료 장애종료 장애해소 해소"},
+    RolePhrases{ColumnRole::status, 1, "status zustand 상태"},
+    RolePhrases{ColumnRole::status, 2, "event events ereignis 사건 이벤트"},
+    RolePhrases{ColumnRole::status, 3, "state"},
+    RolePhrases{
+        ColumnRole::status, 4,
+        "censored censoring cens censor rightcensored uncensored zensiert zensierung 중도절단 "
+        "절단 관측중단"},
+    RolePhrases{
+        ColumnRole::status, 5,
+        "failed failure fail fails died death dead deceased broken broke defect defective "
+        "faulty crashed observed eventobserved running runs alive active working survived "
+        "intact stillrunning inuse inservice inoperation operational ended ausgefallen ausfall "
+        "failures defects faults ausfaelle 고장수 고장건수 결함수 defekt kaputt laeuft aktiv "
+        "inbetrieb lebt intakt 고장 고장여부 불량 불량여부 파손 "
+        "사망 사망여부 가동 가동여부 가동중 작동 작동여부 운영여부 운영중 생존 생존여부 "
+        "정상여부 장애여부 사용중 관측"},
+    RolePhrases{ColumnRole::status, kVagueRank,
+                "condition outcome result fate reason cause ergebnis befund grund endreason "
+                "removalreason 결과 사유 원인 구분"},
+    RolePhrases{ColumnRole::count, 1,
+                "count counts freq frequency frequencies quantity qty numberofunits "
+                "units anzahl stueck stueckzahl haeufigkeit menge 수량 개수 건수 대수 빈도 도수"}};
 
-struct SaidWords {
-  Said said;
-  std::string_view words;  ///< with bars between them
+struct StatusWords {
+  CellMeaning meaning;
+  std::string_view words;  ///< separated by '|'
 };
 
-constexpr std::array kSaidWords{
-    SaidWords{Said::yes, "1|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
-    SaidWords{Said::no, "0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
-    SaidWords{Said::failed,
-              "f|failed|failure|failures|fail|dead|died|death|deceased|event|ended|removed|broken|"
-              "broke|defect|defective|faulty|crashed|down|not working|not running|out of order|"
-              "uncensored|observed|ausgefallen|ausfall|defekt|kaputt|gestoert|tot|fehler|"
-              "unzensiert|고장|고장남|고장발생|고장 발생|실패|장애|불량|파손|"
-              "사망|다운|작동불능|고장중|고장 중"},
-    SaidWords{Said::runs,
-              "s|running|runs|censored|right censored|right-censored|suspended|suspension|alive|"
-              "active|up|ok|okay|good|healthy|right|in service|in use|in operation|operational|"
-              "operating|working|works|online|survived|survivor|intact|still running|still in use|"
-              "not failed|no failure|functional|laeuft|laeuft noch|in betrieb|aktiv|intakt|lebt|"
-              "zensiert|in ordnung|i.o|funktioniert|betriebsbereit|noch aktiv|nicht ausgefallen|"
-              "가동|가동중|가동 중|정상|정상가동|정상 가동|운영|운영중|"
-              "운영 중|운전중|운전 중|작동|작동중|작동 중|동작|동작중|"
-              "동작 중|사용중|사용 중|생존|중도절단|절단|활성|양호|"
-              "이상없음|이상 없음"}};
+constexpr std::array kStatusWords{
+    StatusWords{CellMeaning::yes, "1|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
+    StatusWords{CellMeaning::no, "0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
+    StatusWords{
+        CellMeaning::failed,
+        "f|failed|failure|failures|fail|dead|died|death|deceased|event|ended|removed|broken|"
+        "broke|defect|defective|faulty|crashed|down|not working|not running|out of order|"
+        "uncensored|observed|ausgefallen|ausfall|defekt|kaputt|gestoert|tot|fehler|"
+        "unzensiert|고장|고장남|고장발생|고장 발생|실패|장애|불량|파손|"
+        "사망|다운|작동불능|고장중|고장 중"},
+    StatusWords{
+        CellMeaning::running,
+        "s|running|runs|censored|right censored|right-censored|suspended|suspension|alive|"
+        "active|up|ok|okay|good|healthy|right|in service|in use|in operation|operational|"
+        "operating|working|works|online|survived|survivor|intact|still running|still in use|"
+        "not failed|no failure|functional|laeuft|laeuft noch|in betrieb|aktiv|intakt|lebt|"
+        "zensiert|in ordnung|i.o|funktioniert|betriebsbereit|noch aktiv|nicht ausgefallen|"
+        "가동|가동중|가동 중|정상|정상가동|정상 가동|운영|운영중|"
+        "운영 중|운전중|운전 중|작동|작동중|작동 중|동작|동작중|"
+        "동작 중|사용중|사용 중|생존|중도절단|절단|활성|양호|"
+        "이상없음|이상 없음"}};
 
-// A number below such a heading is no time that was observed.
-const std::unordered_set<std::string_view>& other_things() {
+// Returns the words that mark a column as something other than an observed time.
+const std::unordered_set<std::string_view>& other_quantity_words() {
   static const std::unordered_set<std::string_view> words{
       "cost",     "costs",     "price",      "eur",     "usd",    "krw",          "kosten",
       "preis",    "id",        "serial",     "gb",      "tb",     "mb",           "kb",
@@ -160,12 +172,12 @@ const std::unordered_set<std::string_view>& other_things() {
   return words;
 }
 
-using Ranks = std::unordered_map<std::string, std::vector<std::pair<Role, int>>>;
+using RanksByPhrase = std::unordered_map<std::string, std::vector<std::pair<ColumnRole, int>>>;
 
-const Ranks& ranks_of_phrases() {
-  static const Ranks ranks = [] {
-    Ranks all;
-    for (const Phrases& phrases : kPhrases) {
+const RanksByPhrase& ranks_by_phrase() {
+  static const RanksByPhrase ranks = [] {
+    RanksByPhrase all;
+    for (const RolePhrases& phrases : kRolePhrases) {
       std::string_view rest = phrases.phrases;
       while (!rest.empty()) {
         const std::size_t end = std::min(rest.find(' '), rest.size());
@@ -178,165 +190,171 @@ const Ranks& ranks_of_phrases() {
   return ranks;
 }
 
-/// "설치일자" is 설치, "Installationsdatum" is installation.
-std::string without_ending(const std::string& word) {
-  for (const std::string_view end : {"sdatum", "datum", "szeitpunkt", "zeitpunkt", "일자", "일시",
-                                     "날짜", "시각", "시점", "시간", "기간", "일"}) {
-    if (word.size() > end.size() && word.ends_with(end)) {
-      return word.substr(0, word.size() - end.size());
+/// Returns the stem ("installation" for "installationsdatum"), or "" if no date suffix matches.
+std::string strip_date_suffix(const std::string& word) {
+  for (const std::string_view suffix : {"sdatum", "datum", "szeitpunkt", "zeitpunkt", "일자",
+                                        "일시", "날짜", "시각", "시점", "시간", "기간", "일"}) {
+    if (word.size() > suffix.size() && word.ends_with(suffix)) {
+      return word.substr(0, word.size() - suffix.size());
     }
   }
   return {};
 }
 
-int rank_of_phrase(Role role, const std::string& phrase) {
-  const auto found = ranks_of_phrases().find(phrase);
-  if (found == ranks_of_phrases().end()) return 0;
-  for (const auto& [of, rank] : found->second) {
-    if (of == role) return rank;
+int phrase_rank(ColumnRole role, const std::string& phrase) {
+  const auto found = ranks_by_phrase().find(phrase);
+  if (found == ranks_by_phrase().end()) return 0;
+  for (const auto& [phrase_role, rank] : found->second) {
+    if (phrase_role == role) return rank;
   }
   return 0;
 }
 
-bool has_word(const std::vector<std::string>& words, std::initializer_list<std::string_view> any) {
+bool has_any_word(const std::vector<std::string>& words,
+                  std::initializer_list<std::string_view> candidates) {
   return std::any_of(words.begin(), words.end(), [&](const std::string& word) {
-    return std::find(any.begin(), any.end(), word) != any.end();
+    return std::find(candidates.begin(), candidates.end(), word) != candidates.end();
   });
 }
 
-bool only_qualify_a_time(std::span<const std::string> words) {
+bool are_time_qualifiers(std::span<const std::string> words) {
   return std::ranges::all_of(words, [](const std::string& word) {
-    return seconds_of_unit(word) ||
-           has_word({word}, {"age", "time", "date", "at", "of", "on", "in", "left", "late",
-                             "delayed", "study", "operating", "alter", "bei", "연령", "나이"});
+    return seconds_per_unit(word) ||
+           has_any_word({word}, {"age", "time", "date", "at", "of", "on", "in", "left", "late",
+                                 "delayed", "study", "operating", "alter", "bei", "연령", "나이"});
   });
 }
 
-/// "hours", "days": a heading that is a unit and no more.
-bool is_unit_alone(const std::vector<std::string>& words) {
+/// Returns true if a column name is only a unit of time, such as "hours" or "days".
+bool is_bare_unit(const std::vector<std::string>& words) {
   return words.size() == 1 && words[0].size() > 2 && words[0] != "year" && words[0] != "day" &&
          words[0] != "month" && words[0] != "week" && words[0] != "min" && words[0] != "mon" &&
-         words[0] != "sec" && words[0] != "std" && seconds_of_unit(words[0]).has_value();
+         words[0] != "sec" && words[0] != "std" && seconds_per_unit(words[0]).has_value();
 }
 
 }  // namespace
 
-bool is_no_time(const std::vector<std::string>& words) {
-  return std::any_of(words.begin(), words.end(),
-                     [](const std::string& word) { return other_things().count(word) > 0; });
+bool is_other_quantity_name(const std::vector<std::string>& name_words) {
+  return std::any_of(name_words.begin(), name_words.end(), [](const std::string& word) {
+    return other_quantity_words().count(word) > 0;
+  });
 }
 
-int rank_as(Role role, const std::vector<std::string>& words) {
-  const bool is_time = role == Role::life || role == Role::repair || role == Role::entry;
-  if (is_time && is_no_time(words)) return 0;
-  if (role == Role::count) {  // "cpu count" is another
-    std::string whole;
-    for (const std::string& word : words) whole += word;
-    return rank_of_phrase(role, whole);
+int role_rank(ColumnRole role, const std::vector<std::string>& name_words) {
+  const bool is_time =
+      role == ColumnRole::lifetime || role == ColumnRole::repair_time || role == ColumnRole::entry;
+  if (is_time && is_other_quantity_name(name_words)) return 0;
+  if (role == ColumnRole::count) {  // match the whole name, to exclude "cpu count"
+    std::string joined;
+    for (const std::string& word : name_words) joined += word;
+    return phrase_rank(role, joined);
   }
-  const std::span<const std::string> all(words);
+  const std::span<const std::string> all_words(name_words);
   int best = 0;
-  const auto take = [&](int rank) { best = rank > 0 && (best == 0 || rank < best) ? rank : best; };
-  for (std::size_t i = 0; i < words.size(); ++i) {
+  const auto keep_best = [&](int rank) {
+    best = rank > 0 && (best == 0 || rank < best) ? rank : best;
+  };
+  for (std::size_t i = 0; i < name_words.size(); ++i) {
     std::string phrase;
-    for (std::size_t j = i; j < std::min(i + 5, words.size()); ++j) {
-      phrase += words[j];
-      // Unlike "exit age", "exit code" and "log entry" name no times.
-      const bool is_common_word = role == Role::entry || phrase == "exit";
-      if (is_common_word &&
-          !(only_qualify_a_time(all.first(i)) && only_qualify_a_time(all.subspan(j + 1)))) {
+    for (std::size_t j = i; j < std::min(i + 5, name_words.size()); ++j) {
+      phrase += name_words[j];
+      // "exit" and "entry" are common words: accept "exit age", but not "exit code" or "log entry".
+      const bool is_common_word = role == ColumnRole::entry || phrase == "exit";
+      if (is_common_word && !(are_time_qualifiers(all_words.first(i)) &&
+                              are_time_qualifiers(all_words.subspan(j + 1)))) {
         continue;
       }
-      take(rank_of_phrase(role, phrase));
-      if (const std::string base = without_ending(phrase); !base.empty()) {
-        take(rank_of_phrase(role, base));
+      keep_best(phrase_rank(role, phrase));
+      if (const std::string stem = strip_date_suffix(phrase); !stem.empty()) {
+        keep_best(phrase_rank(role, stem));
       }
     }
   }
-  if (best == 0 && role == Role::life && is_unit_alone(words)) best = kVague + 2;
+  if (best == 0 && role == ColumnRole::lifetime && is_bare_unit(name_words)) best = kVagueRank + 2;
   return best;
 }
 
-bool names_a_length(const std::vector<std::string>& words) {
-  const int rank = rank_as(Role::life, words);
-  if (rank == 0 || rank == kVague + 1) return false;
-  std::string whole;
-  for (const std::string& word : words) whole += word;
-  return whole != "failuretime" && whole != "timeatfailure" && whole != "followup" &&
-         words.back() != "bis" &&
-         !has_word(words, {"date", "datum", "start", "begin", "beginn", "end", "ende", "since",
-                           "seit", "from", "von", "last", "날짜", "일자"});
+bool is_duration_name(const std::vector<std::string>& name_words) {
+  const int rank = role_rank(ColumnRole::lifetime, name_words);
+  if (rank == 0 || rank == kVagueRank + 1) return false;
+  std::string joined;
+  for (const std::string& word : name_words) joined += word;
+  return joined != "failuretime" && joined != "timeatfailure" && joined != "followup" &&
+         name_words.back() != "bis" &&
+         !has_any_word(name_words, {"date", "datum", "start", "begin", "beginn", "end", "ende",
+                                    "since", "seit", "from", "von", "last", "날짜", "일자"});
 }
 
-bool is_about_outages(const std::vector<std::string>& words) {
-  return has_word(
-      words, {"incident", "incidents",  "outage",   "outages",         "ticket",     "tickets",
-              "severity", "sev",        "downtime", "resolved",        "postmortem", "disruption",
-              "stoerung", "stoerungen", "vorfall",  "stoerungsnummer", "장애",       "장애번호",
-              "장애명",   "장애유형",   "사고",     "인시던트",        "장애내용",   "장애등급",
-              "장애원인"});
+bool is_outage_log_name(const std::vector<std::string>& name_words) {
+  return has_any_word(
+      name_words,
+      {"incident", "incidents",  "outage",   "outages",         "ticket",     "tickets",
+       "severity", "sev",        "downtime", "resolved",        "postmortem", "disruption",
+       "stoerung", "stoerungen", "vorfall",  "stoerungsnummer", "장애",       "장애번호",
+       "장애명",   "장애유형",   "사고",     "인시던트",        "장애내용",   "장애등급",
+       "장애원인"});
 }
 
-bool asks_whether_it_runs(const std::vector<std::string>& words) {
-  const bool runs = has_word(
-      words, {"censored", "censoring", "cens",     "censor",    "zensiert",    "zensierung",
-              "running",  "runs",      "alive",    "active",    "working",     "survived",
-              "intact",   "use",       "service",  "operation", "operational", "laeuft",
-              "aktiv",    "betrieb",   "lebt",     "intakt",    "중도절단",    "절단",
-              "관측중단", "가동",      "가동여부", "가동중",    "작동",        "작동여부",
-              "운영여부", "운영중",    "생존",     "생존여부",  "정상여부",    "사용중"});
-  const bool turned = has_word(words, {"not", "no", "out", "nicht", "ausser"});
-  return runs && !turned;
+bool is_censoring_flag_name(const std::vector<std::string>& name_words) {
+  const bool means_running = has_any_word(
+      name_words, {"censored", "censoring", "cens",     "censor",    "zensiert",    "zensierung",
+                   "running",  "runs",      "alive",    "active",    "working",     "survived",
+                   "intact",   "use",       "service",  "operation", "operational", "laeuft",
+                   "aktiv",    "betrieb",   "lebt",     "intakt",    "중도절단",    "절단",
+                   "관측중단", "가동",      "가동여부", "가동중",    "작동",        "작동여부",
+                   "운영여부", "운영중",    "생존",     "생존여부",  "정상여부",    "사용중"});
+  const bool is_negated = has_any_word(name_words, {"not", "no", "out", "nicht", "ausser"});
+  return means_running && !is_negated;
 }
 
-bool leaves_open_who_runs(const std::vector<std::string>& words) {
-  return has_word(words, {"cens", "censor", "censoring", "zensierung", "delta"});
+bool is_ambiguous_flag_name(const std::vector<std::string>& name_words) {
+  return has_any_word(name_words, {"cens", "censor", "censoring", "zensierung", "delta"});
 }
 
-Said said_by(std::string_view cell) {
-  static const std::unordered_map<std::string_view, Said> said_by_word = [] {
-    std::unordered_map<std::string_view, Said> all;
-    for (const SaidWords& row : kSaidWords) {
+CellMeaning classify_cell(std::string_view cell) {
+  static const std::unordered_map<std::string_view, CellMeaning> meaning_by_word = [] {
+    std::unordered_map<std::string_view, CellMeaning> all;
+    for (const StatusWords& row : kStatusWords) {
       std::string_view rest = row.words;
       while (!rest.empty()) {
         const std::string_view word = rest.substr(0, rest.find('|'));
-        all.emplace(word, row.said);
+        all.emplace(word, row.meaning);
         rest.remove_prefix(std::min(word.size() + 1, rest.size()));
       }
     }
     return all;
   }();
-  if (is_nothing(cell) && cell != "없음") return Said::nothing;
-  const auto found = said_by_word.find(status_word(cell));
-  return found == said_by_word.end() ? Said::unknown : found->second;
+  if (is_missing_value(cell) && cell != "없음") return CellMeaning::missing;
+  const auto found = meaning_by_word.find(normalize_status(cell));
+  return found == meaning_by_word.end() ? CellMeaning::unknown : found->second;
 }
 
-std::string status_word(std::string_view cell) {
+std::string normalize_status(std::string_view cell) {
   const bool is_digit_with_zeros = cell.size() > 1 && cell[0] >= '0' && cell[0] <= '9' &&
                                    (cell[1] == '.' || cell[1] == ',') &&
                                    cell.find_first_not_of('0', 2) == std::string_view::npos;
-  return folded(is_digit_with_zeros ? cell.substr(0, 1) : cell);
+  return fold_text(is_digit_with_zeros ? cell.substr(0, 1) : cell);
 }
 
-bool names_incident_state(const std::vector<std::string>& heading) {
-  const int rank = rank_as(Role::status, heading);
-  return (rank > 0 && rank <= 3) || says_incident_is_over(heading, "yes").has_value();
+bool is_incident_state_name(const std::vector<std::string>& name_words) {
+  const int rank = role_rank(ColumnRole::status, name_words);
+  return (rank > 0 && rank <= 3) || parse_incident_closed(name_words, "yes").has_value();
 }
 
-std::optional<bool> says_incident_is_over(const std::vector<std::string>& heading,
+std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_words,
                                           std::string_view cell) {
-  const auto means_over = [](std::vector<std::string> words) -> std::optional<bool> {
+  const auto means_closed = [](std::vector<std::string> words) -> std::optional<bool> {
     std::erase_if(words, [](const auto& w) { return w == "is" || w == "still" || w == "noch"; });
     const std::vector phrase{std::accumulate(words.begin(), words.end(), std::string())};
-    if (has_word(phrase,
-                 {"resolved",  "closed",    "done",     "fixed",    "repaired", "restored",
-                  "recovered", "completed", "complete", "ended",    "finished", "postmortem",
-                  "ok",        "up",        "event",    "observed", "behoben",  "geschlossen",
-                  "erledigt",  "beendet",   "해결",     "해결됨",   "완료",     "종료",
-                  "복구",      "복구완료",  "조치완료"})) {
+    if (has_any_word(phrase,
+                     {"resolved",  "closed",    "done",     "fixed",    "repaired", "restored",
+                      "recovered", "completed", "complete", "ended",    "finished", "postmortem",
+                      "ok",        "up",        "event",    "observed", "behoben",  "geschlossen",
+                      "erledigt",  "beendet",   "해결",     "해결됨",   "완료",     "종료",
+                      "복구",      "복구완료",  "조치완료"})) {
       return true;
     }
-    if (has_word(
+    if (has_any_word(
             phrase,
             {"open",     "ongoing",       "inprogress", "active",        "new",          "pending",
              "onhold",   "unresolved",    "problem",    "triggered",     "acknowledged", "firing",
@@ -347,18 +365,19 @@ std::optional<bool> says_incident_is_over(const std::vector<std::string>& headin
     }
     return std::nullopt;
   };
-  const Said said = said_by(cell);
-  if (said != Said::yes && said != Said::no) return means_over(words_of(cell));
-  const std::optional<bool> yes_is_over = means_over(heading);
-  if (!yes_is_over) return std::nullopt;
-  return *yes_is_over == (said == Said::yes);
+  const CellMeaning meaning = classify_cell(cell);
+  if (meaning != CellMeaning::yes && meaning != CellMeaning::no)
+    return means_closed(split_folded_words(cell));
+  const std::optional<bool> yes_means_closed = means_closed(name_words);
+  if (!yes_means_closed) return std::nullopt;
+  return *yes_means_closed == (meaning == CellMeaning::yes);
 }
 
-bool mentions_planned_work(std::string_view cell) {
-  const std::vector<std::string> words = words_of(cell);
-  return has_word(words, {"planned", "scheduled", "maintenance", "preventive", "geplant",
-                          "geplante", "wartung", "점검", "정기점검", "계획작업"}) &&
-         !has_word(words, {"not", "non", "no", "unplanned", "unscheduled", "nicht"});
+bool mentions_maintenance(std::string_view cell) {
+  const std::vector<std::string> words = split_folded_words(cell);
+  return has_any_word(words, {"planned", "scheduled", "maintenance", "preventive", "geplant",
+                              "geplante", "wartung", "점검", "정기점검", "계획작업"}) &&
+         !has_any_word(words, {"not", "non", "no", "unplanned", "unscheduled", "nicht"});
 }
 
 bool is_remark(std::string_view text) {
@@ -368,32 +387,32 @@ bool is_remark(std::string_view text) {
   }
   const std::size_t colon = text.find(':');
   if (colon == std::string_view::npos || colon > 40) {
-    const std::string phrase = folded(text.substr(0, 40));
-    for (const char* begin : {"last updated", "updated ", "as of ", "data as of", "exported ",
-                              "generated ", "created on ", "printed ", "report date", "stand ",
-                              "erstellt ", "exportiert ", "작성일", "기준일"}) {
-      if (phrase.starts_with(begin)) return true;
+    const std::string phrase = fold_text(text.substr(0, 40));
+    for (const char* prefix : {"last updated", "updated ", "as of ", "data as of", "exported ",
+                               "generated ", "created on ", "printed ", "report date", "stand ",
+                               "erstellt ", "exportiert ", "작성일", "기준일"}) {
+      if (phrase.starts_with(prefix)) return true;
     }
     return false;
   }
-  return has_word(words_of(text.substr(0, colon)),
-                  {"note",    "notes",    "source",  "sources",   "remark",    "remarks",
-                   "comment", "hinweis",  "quelle",  "quellen",   "anmerkung", "bemerkung",
-                   "stand",   "exported", "export",  "generated", "erstellt",  "updated",
-                   "created", "legend",   "legende", "key",       "주",        "참고",
-                   "출처",    "비고",     "기준",    "작성일",    "data"});
+  return has_any_word(split_folded_words(text.substr(0, colon)),
+                      {"note",    "notes",    "source",  "sources",   "remark",    "remarks",
+                       "comment", "hinweis",  "quelle",  "quellen",   "anmerkung", "bemerkung",
+                       "stand",   "exported", "export",  "generated", "erstellt",  "updated",
+                       "created", "legend",   "legende", "key",       "주",        "참고",
+                       "출처",    "비고",     "기준",    "작성일",    "data"});
 }
 
-bool names_a_statistic(std::string_view text) {
+bool is_statistic_label(std::string_view text) {
   if (text.empty() || text.size() > 40) return false;
-  const std::vector<std::string> words = words_of(text);
+  const std::vector<std::string> words = split_folded_words(text);
   return !words.empty() &&
-         has_word({words[0]},
-                  {"average",  "avg",        "mean",   "median",       "min",     "max",
-                   "minimum",  "maximum",    "count",  "std",          "stdev",   "stddev",
-                   "standard", "mittelwert", "mittel", "durchschnitt", "schnitt", "anzahl",
-                   "평균",     "최대",       "최소",   "중앙값",       "개수",    "건수",
-                   "표준편차", "mtbf",       "mttf",   "mttr",         "n"});
+         has_any_word({words[0]},
+                      {"average",  "avg",        "mean",   "median",       "min",     "max",
+                       "minimum",  "maximum",    "count",  "std",          "stdev",   "stddev",
+                       "standard", "mittelwert", "mittel", "durchschnitt", "schnitt", "anzahl",
+                       "평균",     "최대",       "최소",   "중앙값",       "개수",    "건수",
+                       "표준편차", "mtbf",       "mttf",   "mttr",         "n"});
 }
 
 }  // namespace nines

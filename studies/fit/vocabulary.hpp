@@ -1,4 +1,4 @@
-// Which words name what in tables of lifetimes, in English, German and Korean.
+// Recognises the column names and status words of lifetime tables, in English, German and Korean.
 #pragma once
 
 #include <optional>
@@ -8,54 +8,53 @@
 
 namespace nines {
 
-/// What a column may be.
-enum class Role : unsigned char {
-  life,      ///< a time until a failure, or until now
-  repair,    ///< a time until it worked again
-  entry,     ///< the age or the date at which observation began
-  begun,     ///< the date from which it ran
-  failed,    ///< the date on which it failed
-  removed,   ///< the date on which it was taken away, or the end of a period
-  restored,  ///< the date on which it worked again
-  status,    ///< whether it has failed
-  count      ///< how many such rows there are
+enum class ColumnRole : unsigned char {
+  lifetime,     ///< time to failure, or to censoring
+  repair_time,  ///< duration of a repair or an outage
+  entry,        ///< age or date at which observation began (left truncation)
+  start_date,
+  failure_date,
+  removal_date,  ///< withdrawal from service, or the end of a period
+  restore_date,
+  status,  ///< failed or censored
+  count    ///< number of identical lifetimes that the row represents
 };
 
-/// How plainly the words of a heading name the role: 1 is plainest, 0 is not at all.
-int rank_as(Role role, const std::vector<std::string>& words);
-/// From this rank on a word says "time" or "start", and not of what.
-constexpr int kVague = 6;
+/// Returns how well a column name matches `role`: 1 is best, higher is weaker, 0 is no match.
+int role_rank(ColumnRole role, const std::vector<std::string>& name_words);
+/// Ranks from this one up are generic names, such as "time" or "start", that could mean anything.
+constexpr int kVagueRank = 6;
 
-/// "age", "power-on hours", "time to failure": how long, and not when, as "failure time" may say.
-bool names_a_length(const std::vector<std::string>& words);
+/// Returns true for a name that must be a duration ("age"); "failure time" could be a date.
+bool is_duration_name(const std::vector<std::string>& name_words);
 
-/// "cost", "serial number": a number below such a heading is no time that was observed.
-bool is_no_time(const std::vector<std::string>& words);
-/// A heading such as "incident" or "severity": the periods of the table are outages.
-bool is_about_outages(const std::vector<std::string>& words);
-/// "running", "censored": yes means that it has not failed.
-bool asks_whether_it_runs(const std::vector<std::string>& words);
+/// Returns true for a column name, such as "cost" or "serial", that rules out an observed time.
+bool is_other_quantity_name(const std::vector<std::string>& name_words);
+/// Returns true for a column name, such as "incident" or "severity", that implies an outage log.
+bool is_outage_log_name(const std::vector<std::string>& name_words);
+/// Returns true for a column name, such as "running" or "censored", under which yes means censored.
+bool is_censoring_flag_name(const std::vector<std::string>& name_words);
 
-/// "cens": yes means that it has not failed to some, and that it has to others.
-bool leaves_open_who_runs(const std::vector<std::string>& words);
+/// Returns true for a column name, such as "cens", under which 1 may mean censored or failed.
+bool is_ambiguous_flag_name(const std::vector<std::string>& name_words);
 
-/// What a cell says of a component.
-enum class Said : unsigned char { nothing, failed, runs, yes, no, unknown };
-Said said_by(std::string_view cell);
-/// Returns a cell of a status column in the form in which it is compared: folded, "1.00" as "1".
-std::string status_word(std::string_view cell);
+/// The meaning of a cell in a status column.
+enum class CellMeaning : unsigned char { missing, failed, running, yes, no, unknown };
+CellMeaning classify_cell(std::string_view cell);
+/// Returns the form in which status cells are compared: case-folded, and "1.00" as "1".
+std::string normalize_status(std::string_view cell);
 
-/// Returns whether a column may say which incidents are over: "status", "resolved", "ongoing".
-bool names_incident_state(const std::vector<std::string>& heading);
-/// Returns whether a cell of such a column says that its incident is over; nullopt: not known.
-std::optional<bool> says_incident_is_over(const std::vector<std::string>& heading,
+/// Returns true if the column may say which incidents are closed: "status", "resolved", "ongoing".
+bool is_incident_state_name(const std::vector<std::string>& name_words);
+/// Returns true if a cell of an incident state column means closed, false if open, else nullopt.
+std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_words,
                                           std::string_view cell);
-/// Returns whether a cell speaks of planned work: "maintenance", "scheduled reboot".
-bool mentions_planned_work(std::string_view cell);
+/// Returns true if a cell mentions planned maintenance, such as "scheduled reboot".
+bool mentions_maintenance(std::string_view cell);
 
-/// "Source: …", "* estimated": a remark below a table.
+/// Returns true for a comment or footnote, such as "Source: …" or "* estimated".
 bool is_remark(std::string_view text);
-/// "average", "max": a figure about the rows above it.
-bool names_a_statistic(std::string_view text);
+/// Returns true for the label of a summary row, such as "average" or "max".
+bool is_statistic_label(std::string_view text);
 
 }  // namespace nines

@@ -21,35 +21,35 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kRoomForComment = 8192;  ///< above a packed lesson
-constexpr std::uintmax_t kMostPictureBytes = 8U << 20U;
+constexpr std::size_t kHeaderCommentBytes = 8192;  ///< reserved for a comment above a packed lesson
+constexpr std::uintmax_t kMaxImageBytes = 8U << 20U;
 
-bool is_file(const fs::path& path) {
-  std::error_code none;
-  return fs::is_regular_file(path, none);
+bool is_existing_file(const fs::path& path) {
+  std::error_code ignored;
+  return fs::is_regular_file(path, ignored);
 }
 
-/// RFC 2397, with the padding of RFC 4648.
-std::string data_url(const std::string& type, std::string bytes) {
+/// Returns an RFC 2397 data URL for an image, in base64 with the padding of RFC 4648.
+std::string make_data_url(const std::string& image_subtype, std::string bytes) {
   namespace it = boost::archive::iterators;
   using Base64 = it::base64_from_binary<it::transform_width<const char*, 6, 8>>;
   const std::size_t padding = (3 - bytes.size() % 3) % 3;
   bytes.append(padding, '\0');
-  std::string digits(Base64(bytes.data()), Base64(bytes.data() + bytes.size()));
-  digits.replace(digits.size() - padding, padding, padding, '=');
-  return fmt::format("data:image/{};base64,{}", type, digits);
+  std::string encoded(Base64(bytes.data()), Base64(bytes.data() + bytes.size()));
+  encoded.replace(encoded.size() - padding, padding, padding, '=');
+  return fmt::format("data:image/{};base64,{}", image_subtype, encoded);
 }
 
-/// The destinations of "![words](destination "title")", which may stand in <…> (CommonMark 6.4).
-std::vector<std::string> picture_names(const std::string& markdown) {
+/// Returns the destination of each ![alt](destination "title"), without any <…> (CommonMark 6.4).
+std::vector<std::string> find_image_names(const std::string& markdown) {
   std::vector<std::string> names;
   for (std::size_t at = 0; (at = markdown.find("![", at)) != std::string::npos;) {
     at = markdown.find(']', at);
     if (at == std::string::npos) break;
     if (markdown.compare(at, 2, "](") != 0) continue;
-    const bool in_angles = markdown.compare(at, 3, "](<") == 0;
-    const std::size_t begin = at + (in_angles ? 3 : 2);
-    at = markdown.find_first_of(in_angles ? ">" : ")\"", begin);
+    const bool in_angle_brackets = markdown.compare(at, 3, "](<") == 0;
+    const std::size_t begin = at + (in_angle_brackets ? 3 : 2);
+    at = markdown.find_first_of(in_angle_brackets ? ">" : ")\"", begin);
     std::string name = markdown.substr(begin, at - begin);
     name.erase(name.find_last_not_of(' ') + 1);
     names.push_back(name);
@@ -59,154 +59,161 @@ std::vector<std::string> picture_names(const std::string& markdown) {
 
 }  // namespace
 
-LessonFiles::LessonFiles(const Source& source, const Node* inside, Diagnostics& diagnostics)
+LessonFiles::LessonFiles(const SourceText& source, const YamlValue* embedded_files,
+                         Diagnostics& diagnostics)
     : source_(source),
-      inside_(inside),
+      embedded_files_(embedded_files),
       diagnostics_(diagnostics),
       folder_(fs::absolute(source.path()).parent_path()) {
-  if (inside == nullptr) return;
-  if (inside->kind != Node::Kind::map) {
-    diagnostics.add(inside->place,
-                    fmt::format("'files' is {}; expected a map of names", inside->described()));
+  if (embedded_files == nullptr) return;
+  if (embedded_files->kind != YamlValue::Kind::map) {
+    diagnostics.add_error(
+        embedded_files->span,
+        fmt::format("'files' is {}; expected a map of names", embedded_files->describe()));
   }
-  for (const auto& [name, value] : inside->entries) {
-    if (value.kind == Node::Kind::scalar) continue;
-    diagnostics.add(name.place,
-                    fmt::format("file '{}' is {}; expected its text", name.text, value.described()),
-                    fmt::format("write {}: |; the lines below it are its text then", name.text));
+  for (const auto& [name, value] : embedded_files->entries) {
+    if (value.kind == YamlValue::Kind::scalar) continue;
+    diagnostics.add_error(
+        name.span, fmt::format("file '{}' is {}; expected its text", name.text, value.describe()),
+        fmt::format("write {}: |; the lines below it are its text then", name.text));
   }
 }
 
-const Node* LessonFiles::inside(const std::string& name) const {
-  return inside_ == nullptr ? nullptr : inside_->find(name);
+const YamlValue* LessonFiles::find_embedded(const std::string& name) const {
+  return embedded_files_ == nullptr ? nullptr : embedded_files_->find(name);
 }
 
 std::vector<std::string> LessonFiles::known_names() const {
-  std::vector<std::string> names = names_in(folder_);
+  std::vector<std::string> names = list_yaml_names(folder_);
   std::erase(names, fs::path(source_.path()).stem().string());
-  if (inside_ != nullptr) {
-    for (const auto& [name, value] : inside_->entries) names.push_back(name.text);
+  if (embedded_files_ != nullptr) {
+    for (const auto& [name, value] : embedded_files_->entries) names.push_back(name.text);
   }
   append(names, library_names());
   return names;
 }
 
-LessonDesignPtr LessonFiles::design(const NamedAt& name) {
-  if (const auto known = designs_.find(name.name); known != designs_.end()) return known->second;
-  const Node* own = nullptr;
+LessonDesignPtr LessonFiles::load_design(const LocatedName& name) {
+  if (const auto cached = designs_.find(name.name); cached != designs_.end()) return cached->second;
+  const YamlValue* embedded = nullptr;
   fs::path path = library_path(name.name);
-  const bool is_of_library = !path.empty() && name.name.find('/') == std::string::npos;
-  if (!is_of_library) path.clear();
-  for (const char* ending : {"", ".yaml", ".yml", ".json"}) {
-    if (own == nullptr) own = inside(name.name + ending);
-    if (path.empty() && is_file(folder_ / (name.name + ending)))
-      path = folder_ / (name.name + ending);
+  const bool is_in_library = !path.empty() && name.name.find('/') == std::string::npos;
+  if (!is_in_library) path.clear();
+  for (const char* extension : {"", ".yaml", ".yml", ".json"}) {
+    if (embedded == nullptr) embedded = find_embedded(name.name + extension);
+    if (path.empty() && is_existing_file(folder_ / (name.name + extension)))
+      path = folder_ / (name.name + extension);
   }
   const std::string stem = fs::path(name.name).stem().string();
-  if (own == nullptr && path.empty()) {
-    const std::string near = nearest(stem, known_names());
-    diagnostics_.add(name.place,
-                     fmt::format("'{}' is neither in the library nor beside the lesson", name.name),
-                     near.empty() ? "" : fmt::format("did you mean '{}'?", near));
+  if (embedded == nullptr && path.empty()) {
+    const std::string suggestion = closest_name(stem, known_names());
+    diagnostics_.add_error(
+        name.span, fmt::format("'{}' is neither in the library nor beside the lesson", name.name),
+        suggestion.empty() ? "" : fmt::format("did you mean '{}'?", suggestion));
     return nullptr;
   }
-  if (own != nullptr && own->kind != Node::Kind::scalar) return nullptr;
-  const Loaded loaded =
-      own != nullptr
-          ? load_topology(stem + ".yaml", own->text + (own->text.ends_with('\n') ? "" : "\n"), {})
+  if (embedded != nullptr && embedded->kind != YamlValue::Kind::scalar) return nullptr;
+  const LoadResult loaded =
+      embedded != nullptr
+          ? load_topology(stem + ".yaml",
+                          embedded->text + (embedded->text.ends_with('\n') ? "" : "\n"), {})
           : load_topology_file(path.string());
-  const bool names_files = loaded.topology && !loaded.files.contents.empty();
-  auto design = std::make_shared<const LessonDesign>(
-      LessonDesign{stem + ".yaml",
-                   names_files ? write_yaml(*loaded.topology, loaded.files) : loaded.source.text(),
-                   loaded.topology});
-  if (own != nullptr || !is_of_library) files_[name.name] = design->text;
+  const bool refers_to_files = loaded.topology && !loaded.files.contents.empty();
+  auto design = std::make_shared<const LessonDesign>(LessonDesign{
+      stem + ".yaml",
+      refers_to_files ? write_yaml(*loaded.topology, loaded.files) : loaded.source.text(),
+      loaded.topology});
+  if (embedded != nullptr || !is_in_library) files_[name.name] = design->yaml;
   if (!loaded.topology) {
-    // Empty lines before a text that is inside give its errors the lines of the lesson.
-    const std::string before(own == nullptr ? 0 : source_.position(own->place.begin).line, '\n');
-    const Loaded told =
-        own == nullptr ? loaded : load_topology(source_.path(), before + own->text, {});
-    untold_errors_[design.get()] = render(told.diagnostics, told.source);
+    // Pad an embedded topology with empty lines, so that its errors have the lesson's line numbers.
+    const std::string padding(embedded == nullptr ? 0 : source_.position(embedded->span.begin).line,
+                              '\n');
+    const LoadResult reloaded =
+        embedded == nullptr ? loaded : load_topology(source_.path(), padding + embedded->text, {});
+    unreported_errors_[design.get()] = format_diagnostics(reloaded.errors, reloaded.source);
   }
   return designs_[name.name] = design;
 }
 
-bool LessonFiles::is_good(const LessonDesignPtr& design, Place named_at) {
+bool LessonFiles::check_design(const LessonDesignPtr& design, SourceSpan reference_span) {
   if (!design || design->topology) return design != nullptr;
-  if (const auto untold = untold_errors_.extract(design.get())) {
-    diagnostics_.add(named_at, fmt::format("the topology '{}' has errors", design->name));
-    errors_ += untold.mapped();
+  if (const auto unreported = unreported_errors_.extract(design.get())) {
+    diagnostics_.add_error(reference_span,
+                           fmt::format("the topology '{}' has errors", design->file_name));
+    design_errors_ += unreported.mapped();
   }
   return false;
 }
 
-std::optional<std::string> LessonFiles::picture(const std::string& name, Place place) {
-  static const std::map<std::string, std::string> kTypes{
+std::optional<std::string> LessonFiles::load_image(const std::string& name, SourceSpan span) {
+  static const std::map<std::string, std::string> kImageSubtypes{
       {".png", "png"}, {".jpg", "jpeg"}, {".jpeg", "jpeg"}, {".gif", "gif"}, {".svg", "svg+xml"}};
-  const auto refuse = [&](const std::string& why) {
-    diagnostics_.add(place, fmt::format("the picture '{}' {}", name, why));
+  const auto reject = [&](const std::string& reason) {
+    diagnostics_.add_error(span, fmt::format("the picture '{}' {}", name, reason));
     return std::nullopt;
   };
-  if (const Node* const own = inside(name)) {
-    if (!own->text.starts_with("data:image/")) return refuse("is no data URL under 'files'");
-    return own->text;
+  if (const YamlValue* const embedded = find_embedded(name)) {
+    if (!embedded->text.starts_with("data:image/")) return reject("is no data URL under 'files'");
+    return embedded->text;
   }
-  if (!is_file(folder_ / name)) return refuse("is not beside the lesson");
-  std::string ending = fs::path(name).extension().string();
-  std::ranges::transform(ending, ending.begin(), [](unsigned char c) { return std::tolower(c); });
-  if (!kTypes.contains(ending)) return refuse("is no PNG, JPEG, GIF or SVG");
-  if (fs::file_size(folder_ / name) > kMostPictureBytes) return refuse("has more than 8 MiB");
+  if (!is_existing_file(folder_ / name)) return reject("is not beside the lesson");
+  std::string extension = fs::path(name).extension().string();
+  std::ranges::transform(extension, extension.begin(),
+                         [](unsigned char c) { return std::tolower(c); });
+  if (!kImageSubtypes.contains(extension)) return reject("is no PNG, JPEG, GIF or SVG");
+  if (fs::file_size(folder_ / name) > kMaxImageBytes) return reject("has more than 8 MiB");
   std::ifstream file(folder_ / name, std::ios::binary);
-  if (!file) return refuse("cannot be read");
-  return data_url(kTypes.at(ending), {std::istreambuf_iterator<char>(file), {}});
+  if (!file) return reject("cannot be read");
+  return make_data_url(kImageSubtypes.at(extension), {std::istreambuf_iterator<char>(file), {}});
 }
 
-void LessonFiles::read_pictures(const std::string& markdown, Place place) {
-  for (const std::string& name : picture_names(markdown)) {
+void LessonFiles::load_images(const std::string& markdown, SourceSpan span) {
+  for (const std::string& name : find_image_names(markdown)) {
     if (name.starts_with("data:") || name.find("://") != std::string::npos ||
-        pictures_.contains(name))
+        images_.contains(name))
       continue;
-    if (const auto url = picture(name, place)) files_[name] = pictures_[name] = *url;
+    if (const auto url = load_image(name, span)) files_[name] = images_[name] = *url;
   }
 }
 
-void LessonFiles::hand_to(Lesson& lesson) const {
-  lesson.pictures = pictures_;
+void LessonFiles::copy_files_to(Lesson& lesson) const {
+  lesson.images = images_;
   lesson.files = files_;
 }
 
-Source source_of_file(const std::string& path) {
-  TextFile file = read_text_file(path, kMostBytes);
-  if (file.bytes > kMostBytes) {
+SourceText read_source_file(const std::string& path) {
+  TextFile file = read_text_file(path, kMaxDocumentBytes);
+  if (file.size_bytes > kMaxDocumentBytes) {
     throw std::invalid_argument(fmt::format("{}: the file has {} bytes; at most {} are read\n",
-                                            path, file.bytes, kMostBytes));
+                                            path, file.size_bytes, kMaxDocumentBytes));
   }
   if (file.text.starts_with("\xEF\xBB\xBF")) file.text.erase(0, 3);
   return {path, std::move(file.text)};
 }
 
-bool has_first_key(const std::string& path, const std::string& key) {
-  if (!is_file(path)) return false;
-  std::string head(16384, '\0');
+bool has_top_level_key(const std::string& path, const std::string& key) {
+  if (!is_existing_file(path)) return false;
+  std::string prefix(16384, '\0');
   std::ifstream file(path, std::ios::binary);
-  head.resize(static_cast<std::size_t>(file.read(head.data(), std::ssize(head)).gcount()));
-  std::erase(head, '\0');  // of UTF-16
-  for (std::size_t at = 0; (at = head.find(key, at)) != std::string::npos; ++at) {
-    const std::size_t before = at == 0 ? std::string::npos : head.find_last_not_of(" \"'", at - 1);
-    const std::size_t behind = head.find_first_not_of(" \"'", at + key.size());
-    const bool is_behind_mark = before < 3 && static_cast<unsigned char>(head[before]) > 0x7F;
-    const bool begins = before == std::string::npos || is_behind_mark ||
-                        contains(std::string_view("\r\n{,"), head[before]);
-    if (begins && behind != std::string::npos && head[behind] == ':') return true;
+  prefix.resize(static_cast<std::size_t>(file.read(prefix.data(), std::ssize(prefix)).gcount()));
+  std::erase(prefix, '\0');  // makes the ASCII characters of UTF-16 text searchable
+  for (std::size_t at = 0; (at = prefix.find(key, at)) != std::string::npos; ++at) {
+    const std::size_t before =
+        at == 0 ? std::string::npos : prefix.find_last_not_of(" \"'", at - 1);
+    const std::size_t after = prefix.find_first_not_of(" \"'", at + key.size());
+    const bool follows_bom = before < 3 && static_cast<unsigned char>(prefix[before]) > 0x7F;
+    const bool starts_entry = before == std::string::npos || follows_bom ||
+                              contains(std::string_view("\r\n{,"), prefix[before]);
+    if (starts_entry && after != std::string::npos && prefix[after] == ':') return true;
   }
   return false;
 }
 
-std::string yaml_block(const std::string& text, std::size_t indent) {
+std::string format_yaml_block(const std::string& text, std::size_t indent) {
   const auto is_control = [](unsigned char c) { return c < ' ' && c != '\n'; };
   if (!text.ends_with('\n') || text.front() == ' ' || text.front() == '\n' ||
       std::ranges::any_of(text, is_control))
-    return in_quotes(text) + "\n";
+    return double_quoted(text) + "\n";
   std::string block = "|\n";
   for (const char c : text) {
     if (block.back() == '\n' && c != '\n') block.append(indent + 2, ' ');
@@ -215,46 +222,47 @@ std::string yaml_block(const std::string& text, std::size_t indent) {
   return block;
 }
 
-std::string packed(const Lesson& lesson) {
-  if (lesson.files.empty()) return lesson.text;
-  const Source source(lesson.path, lesson.text);
-  Diagnostics none;
-  const Node root = read_document(source, none);
-  const bool is_flow = lesson.text[root.place.begin] == '{';
-  const std::size_t indent = source.position(root.entries.front().key.place.begin).column - 1;
-  // The old `files` end where the next key begins.
-  std::size_t end = is_flow ? lesson.text.rfind('}') : lesson.text.size();
-  if (const std::size_t dots = lesson.text.rfind("\n...", end); dots != std::string::npos)
-    end = dots + 1;
+std::string pack_lesson(const Lesson& lesson) {
+  if (lesson.files.empty()) return lesson.source_text;
+  const SourceText source(lesson.path, lesson.source_text);
+  Diagnostics ignored;
+  const YamlValue root = parse_yaml(source, ignored);
+  const bool is_flow = lesson.source_text[root.span.begin] == '{';
+  const std::size_t indent = source.position(root.entries.front().key.span.begin).column - 1;
+  // Find the range [begin, end) to replace: the existing `files` entry, or the end of the document.
+  std::size_t end = is_flow ? lesson.source_text.rfind('}') : lesson.source_text.size();
+  if (const std::size_t end_marker = lesson.source_text.rfind("\n...", end);
+      end_marker != std::string::npos)
+    end = end_marker + 1;
   std::size_t begin = end;
   bool is_last = true;
   for (std::size_t i = 0; i < root.entries.size(); ++i) {
     if (root.entries[i].key.text != "files") continue;
-    begin = root.entries[i].key.place.begin - (is_flow ? 0 : indent);
+    begin = root.entries[i].key.span.begin - (is_flow ? 0 : indent);
     is_last = i + 1 == root.entries.size();
-    if (!is_last) end = root.entries[i + 1].key.place.begin - (is_flow ? 0 : indent);
+    if (!is_last) end = root.entries[i + 1].key.span.begin - (is_flow ? 0 : indent);
   }
-  std::string text = lesson.text.substr(0, begin);
+  std::string text = lesson.source_text.substr(0, begin);
   if (is_flow) {
-    const auto entry = [](const auto& f) {
-      return in_quotes(f.first) + ": " + in_quotes(f.second);
+    const auto format_entry = [](const auto& f) {
+      return double_quoted(f.first) + ": " + double_quoted(f.second);
     };
     const char last = text[text.find_last_not_of(" \n")];
     text += fmt::format(R"({}"files": {{{}}}{})", last == ',' || last == '{' ? "" : ", ",
-                        joined(lesson.files, ", ", entry), is_last ? "" : ", ");
+                        join(lesson.files, ", ", format_entry), is_last ? "" : ", ");
   } else {
     text += fmt::format("{}{:{}}files:\n", text.empty() || text.ends_with('\n') ? "" : "\n", "",
                         indent);
     for (const auto& [name, content] : lesson.files) {
-      text += fmt::format("{:{}}{}: {}", "", indent + 2, in_quotes(name),
-                          yaml_block(content, indent + 2));
+      text += fmt::format("{:{}}{}: {}", "", indent + 2, double_quoted(name),
+                          format_yaml_block(content, indent + 2));
     }
   }
-  text += lesson.text.substr(end);
-  if (text.size() + kRoomForComment > kMostBytes) {
+  text += lesson.source_text.substr(end);
+  if (text.size() + kHeaderCommentBytes > kMaxDocumentBytes) {
     throw std::invalid_argument(
         fmt::format("{}: with its pictures the lesson has {} MiB; at most {} MiB are read",
-                    lesson.path, text.size() >> 20U, kMostBytes >> 20U));
+                    lesson.path, text.size() >> 20U, kMaxDocumentBytes >> 20U));
   }
   return text;
 }

@@ -1,4 +1,4 @@
-// The topologies and pictures that a lesson names: inside its file, of the library, or beside it.
+// Loads a lesson's topologies and images from its `files` key, the library or the lesson's folder.
 #pragma once
 
 #include <filesystem>
@@ -10,43 +10,43 @@ namespace nines {
 
 class LessonFiles {
  public:
-  /// `inside`: the value of the key `files`; null: the lesson has none. All three must outlive it.
-  LessonFiles(const Source& source, const Node* inside, Diagnostics& diagnostics);
+  /// `embedded_files` is the value of the key `files`, or null. Arguments must outlive this object.
+  LessonFiles(const SourceText& source, const YamlValue* embedded_files, Diagnostics& diagnostics);
 
-  /// Null, and told, if there is none of that name.
-  LessonDesignPtr design(const NamedAt& name);
-  /// Whether the design can be simulated; else its errors are told, once.
-  bool is_good(const LessonDesignPtr& design, Place named_at);
-  /// Reads the pictures that a Markdown text names.
-  void read_pictures(const std::string& markdown, Place place);
+  /// Returns the named design, cached. Reports an error and returns null if there is none.
+  LessonDesignPtr load_design(const LocatedName& name);
+  /// Returns true if `design` can be simulated. Otherwise reports its errors, once per design.
+  bool check_design(const LessonDesignPtr& design, SourceSpan reference_span);
+  /// Loads the local images that `markdown` refers to. Errors are reported at `span`.
+  void load_images(const std::string& markdown, SourceSpan span);
 
-  /// Of the designs that are not good, each error at its line.
-  const std::string& errors() const { return errors_; }
-  /// Gives the lesson all that was read.
-  void hand_to(Lesson& lesson) const;
+  /// Returns the formatted errors of the designs that `check_design` rejected.
+  const std::string& design_errors() const { return design_errors_; }
+  /// Sets `lesson.images` and `lesson.files` to everything loaded so far.
+  void copy_files_to(Lesson& lesson) const;
 
  private:
-  const Node* inside(const std::string& name) const;
+  const YamlValue* find_embedded(const std::string& name) const;
   std::vector<std::string> known_names() const;
-  std::optional<std::string> picture(const std::string& name, Place place);
+  std::optional<std::string> load_image(const std::string& name, SourceSpan span);
 
-  const Source& source_;
-  const Node* inside_;
+  const SourceText& source_;
+  const YamlValue* embedded_files_;
   Diagnostics& diagnostics_;
   std::filesystem::path folder_;
   std::map<std::string, LessonDesignPtr> designs_;
-  std::map<const LessonDesign*, std::string> untold_errors_;
-  std::string errors_;
-  std::map<std::string, std::string> pictures_;
+  std::map<const LessonDesign*, std::string> unreported_errors_;
+  std::string design_errors_;
+  std::map<std::string, std::string> images_;
   std::map<std::string, std::string> files_;
 };
 
-/// Throws std::runtime_error if it cannot be read, and std::invalid_argument if it is too large.
-Source source_of_file(const std::string& path);
-/// Whether a regular file has this key at its top level, near its beginning.
-bool has_first_key(const std::string& path, const std::string& key);
+/// Reads a file. Throws std::runtime_error if unreadable, or std::invalid_argument if too large.
+SourceText read_source_file(const std::string& path);
+/// Returns true if the first 16 KiB of a regular file appear to have `key` as a top-level key.
+bool has_top_level_key(const std::string& path, const std::string& key);
 
-/// A text as the value of a YAML key whose map is `indent` blanks in: as a block where it can be.
-std::string yaml_block(const std::string& text, std::size_t indent);
+/// Formats `text` as the value of a key indented by `indent`: a literal block, or else quoted.
+std::string format_yaml_block(const std::string& text, std::size_t indent);
 
 }  // namespace nines

@@ -14,104 +14,112 @@
 namespace nines {
 namespace {
 
-const Record& homework_record() {
-  static const Record record{
+const MapSchema& homework_schema() {
+  static const MapSchema schema{
       "homework",
       "What a pupil has done in a lesson.",
       {language_version("nines-homework", "Version of the language of homework: 1."),
-       parameter("lesson", Type::text, "Title of the lesson.").needed(),
-       parameter("tasks", Type::text, "Hash of the tasks of the lesson.").needed(),
-       parameter("name", Type::text, "Name of the pupil."),
+       parameter("lesson", ValueType::text, "Title of the lesson.").required(),
+       parameter("tasks", ValueType::text, "Hash of the tasks of the lesson.").required(),
+       parameter("name", ValueType::text, "Name of the pupil."),
        list_of("steps",
-               std::make_shared<Record>(Record{
+               std::make_shared<MapSchema>(MapSchema{
                    "step",
                    "What was done in one step.",
-                   {count("step", 1e6, "", "", "Number of the step.").needed(),
+                   {count("step", 1e6, "", "", "Number of the step.").required(),
                     count("answer", 1e6, "", "", "Number of the answer that was chosen."),
-                    parameter("design", Type::text, "Text of the topology that was checked."),
+                    parameter("design", ValueType::text, "Text of the topology that was checked."),
                     names("found", "component, link, domain or group", "Parts that were selected."),
-                    parameter("typed", Type::text, "Figure that was typed."),
-                    parameter("checks", Type::count, "Number of checks."),
-                    parameter("hints", Type::count, "Number of hints that were shown."),
-                    truth("saw_solution", "Whether the solution was shown first.")}}),
+                    parameter("typed", ValueType::text, "Figure that was typed."),
+                    parameter("checks", ValueType::count, "Number of checks."),
+                    parameter("hints", ValueType::count, "Number of hints that were shown."),
+                    boolean("saw_solution", "Whether the solution was shown first.")}}),
                "Steps in which something was done.")}};
-  return record;
+  return schema;
 }
 
-/// The same for a lesson and its translation, and after a teacher has mended a text or a goal.
-std::string tasks_of(const Lesson& lesson) {
-  const auto answer = [](const LessonStep::Answer& a) {
-    return fmt::format("{} {} {} {}", a.right, a.point, a.from, a.below);
+/// Returns a hash of the lesson's tasks. Translating it or editing texts or goals keeps the hash.
+std::string hash_tasks(const Lesson& lesson) {
+  const auto format_answer = [](const LessonStep::Answer& a) {
+    return fmt::format("{} {} {} {}", a.is_declared_correct, a.spof_name, a.lower_bound,
+                       a.upper_bound);
   };
-  const auto task = [&](const LessonStep& step) {
-    return fmt::format("{} {} {} {}", static_cast<int>(step.deed),
-                       step.design ? step.design->name : "", step.judged_by,
-                       joined(step.answers, ",", answer));
+  const auto format_task = [&](const LessonStep& step) {
+    return fmt::format("{} {} {} {}", static_cast<int>(step.action),
+                       step.design ? step.design->file_name : "", step.deciding_metric,
+                       join(step.answers, ",", format_answer));
   };
-  return fmt::format("{:016x}", stable_hash(joined(lesson.steps, ";", task)));
+  return fmt::format("{:016x}", stable_hash(join(lesson.steps, ";", format_task)));
 }
 
-Attempt attempt_in(const Settings& s) {
-  const auto whole = [&](const char* key) { return static_cast<std::size_t>(s.number_or(key, 0)); };
-  Attempt attempt{.design = s.has("design") ? s.text("design") : "",
-                  .typed = s.has("typed") ? s.text("typed") : "",
-                  .checks = whole("checks"),
-                  .hints = whole("hints"),
-                  .saw_solution = s.truth("saw_solution")};
-  if (s.has("answer")) attempt.answer = whole("answer") - 1;
-  for (const NamedAt& part : s.names("found")) attempt.found.push_back(part.name);
+Attempt read_attempt(const Settings& s) {
+  const auto count_at = [&](const char* key) {
+    return static_cast<std::size_t>(s.number_or(key, 0));
+  };
+  Attempt attempt{.design_yaml = s.has("design") ? s.text("design") : "",
+                  .typed_text = s.has("typed") ? s.text("typed") : "",
+                  .check_count = count_at("checks"),
+                  .hints_shown = count_at("hints"),
+                  .saw_solution = s.boolean("saw_solution")};
+  if (s.has("answer")) attempt.answer_index = count_at("answer") - 1;
+  for (const LocatedName& selected : s.names("found"))
+    attempt.selected_names.push_back(selected.name);
   return attempt;
 }
 
 }  // namespace
 
-std::string homework_text(const Lesson& lesson, const Homework& homework) {
-  std::string text =
-      fmt::format("nines-homework: 1\nlesson: {}\ntasks: \"{}\"\nname: {}\n",
-                  in_quotes(lesson.title), tasks_of(lesson), in_quotes(homework.name));
+std::string format_homework(const Lesson& lesson, const Homework& homework) {
+  std::string text = fmt::format("nines-homework: 1\nlesson: {}\ntasks: \"{}\"\nname: {}\n",
+                                 double_quoted(lesson.title), hash_tasks(lesson),
+                                 double_quoted(homework.student_name));
   std::string steps;
   for (std::size_t i = 0; i < homework.attempts.size(); ++i) {
     const Attempt& a = homework.attempts[i];
     if (a.is_empty()) continue;
     steps += fmt::format("  - step: {}\n", i + 1);
-    if (a.answer) steps += fmt::format("    answer: {}\n", *a.answer + 1);
-    if (!a.answer) steps += fmt::format("    checks: {}\n    hints: {}\n", a.checks, a.hints);
+    if (a.answer_index) steps += fmt::format("    answer: {}\n", *a.answer_index + 1);
+    if (!a.answer_index)
+      steps += fmt::format("    checks: {}\n    hints: {}\n", a.check_count, a.hints_shown);
     if (a.saw_solution) steps += "    saw_solution: true\n";
-    if (!a.typed.empty()) steps += fmt::format("    typed: {}\n", in_quotes(a.typed));
-    if (!a.found.empty())
-      steps += fmt::format("    found: [{}]\n", joined(a.found, ", ", in_quotes));
-    if (!a.design.empty()) steps += "    design: " + yaml_block(a.design, 4);
+    if (!a.typed_text.empty()) steps += fmt::format("    typed: {}\n", double_quoted(a.typed_text));
+    if (!a.selected_names.empty())
+      steps += fmt::format("    found: [{}]\n", join(a.selected_names, ", ", double_quoted));
+    if (!a.design_yaml.empty()) steps += "    design: " + format_yaml_block(a.design_yaml, 4);
   }
   return steps.empty() ? text : text + "steps:\n" + steps;
 }
 
-bool is_homework(const std::string& path) { return has_first_key(path, "nines-homework"); }
+bool is_homework_file(const std::string& path) { return has_top_level_key(path, "nines-homework"); }
 
 Homework read_homework(const Lesson& lesson, const std::string& path) {
-  const Source source = source_of_file(path);
+  const SourceText source = read_source_file(path);
   Diagnostics diagnostics;
-  const Node root = read_document(source, diagnostics);
+  const YamlValue root = parse_yaml(source, diagnostics);
   Settings s;
-  if (diagnostics.empty()) s = Checker(diagnostics, {}).record(root, homework_record(), "homework");
-  if (diagnostics.empty() && s.text("tasks") != tasks_of(lesson)) {
-    diagnostics.add(
-        s.at("lesson").place,
+  if (diagnostics.empty())
+    s = SchemaChecker(diagnostics, {}).check_map(root, homework_schema(), "homework");
+  if (diagnostics.empty() && s.text("tasks") != hash_tasks(lesson)) {
+    diagnostics.add_error(
+        s.at("lesson").span,
         fmt::format("this is homework for a lesson with other steps or answers than '{}'",
                     lesson.title));
   }
   Homework homework{s.has("name") ? s.text("name") : "", std::vector<Attempt>(lesson.steps.size())};
-  for (const Entry& entry : s.table("steps")) {
+  for (const TableEntry& entry : s.table("steps")) {
     if (!diagnostics.empty()) break;
     const auto step = static_cast<std::size_t>(entry.settings.number("step")) - 1;
-    const Attempt attempt = attempt_in(entry.settings);
+    const Attempt attempt = read_attempt(entry.settings);
     if (step < lesson.steps.size() &&
-        (!attempt.answer || *attempt.answer < lesson.steps[step].answers.size())) {
+        (!attempt.answer_index || *attempt.answer_index < lesson.steps[step].answers.size())) {
       homework.attempts[step] = attempt;
     } else {
-      diagnostics.add(entry.settings.at("step").place, "the lesson has no such step or answer");
+      diagnostics.add_error(entry.settings.at("step").span,
+                            "the lesson has no such step or answer");
     }
   }
-  if (!diagnostics.empty()) throw std::invalid_argument(render(diagnostics.sorted(), source));
+  if (!diagnostics.empty())
+    throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source));
   return homework;
 }
 

@@ -1,32 +1,35 @@
-// Homework: what a pupil has done in a lesson, and the file in which it is handed in.
+// Homework: a student's attempts at the steps of a lesson, and the YAML file that is handed in.
 #pragma once
 
 #include "studies/lesson/lesson.hpp"
 
 namespace nines {
 
-/// Of one step.
+/// A student's work on one lesson step.
 struct Attempt {
-  std::optional<std::size_t> answer = {};
-  std::string design = {};              ///< the text of a topology
-  std::vector<std::string> found = {};  ///< names of parts
-  std::string typed = {};               ///< a figure
-  std::size_t checks = 0;
-  std::size_t hints = 0;  ///< that were shown
+  std::optional<std::size_t> answer_index = {};
+  std::string design_yaml = {};  ///< the topology submitted for a design exercise
+  /// The components or groups selected in a find exercise.
+  std::vector<std::string> selected_names = {};
+  std::string typed_text = {};  ///< the value entered in a calculation exercise
+  std::size_t check_count = 0;
+  std::size_t hints_shown = 0;
   bool saw_solution = false;
 
-  bool is_empty() const { return !answer && checks == 0 && hints == 0 && !saw_solution; }
+  bool is_empty() const {
+    return !answer_index && check_count == 0 && hints_shown == 0 && !saw_solution;
+  }
 };
 
 struct Homework {
-  std::string name;               ///< of the pupil
-  std::vector<Attempt> attempts;  ///< by step
+  std::string student_name;
+  std::vector<Attempt> attempts;  ///< one per lesson step
 };
 
-/// The file has no marks: `nines lesson check` gives them anew.
-std::string homework_text(const Lesson& lesson, const Homework& homework);
-bool is_homework(const std::string& path);
-/// Throws std::invalid_argument if it is damaged, or does not fit the steps of the lesson.
+/// Returns the YAML to hand in. It contains no grades: `nines lesson check` recomputes them.
+std::string format_homework(const Lesson& lesson, const Homework& homework);
+bool is_homework_file(const std::string& path);
+/// Throws std::invalid_argument if the file is malformed or does not match the steps of `lesson`.
 Homework read_homework(const Lesson& lesson, const std::string& path);
 
 }  // namespace nines

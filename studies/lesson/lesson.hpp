@@ -1,5 +1,7 @@
-// Lessons for a class: predict, watch, explain, and exercises. Each is a text file that a teacher
-// can write.
+// Lessons: YAML files in which a teacher sets out questions, demonstrations and exercises.
+//
+// This folder reads and grades lessons. Start with the types here; read_lesson.cpp builds them,
+// step_result.hpp computes what a step shows, and grading.hpp grades a student's attempt.
 #pragma once
 
 #include <cstdint>
@@ -14,97 +16,99 @@
 
 namespace nines {
 
-/// What happens in a step.
-enum class Deed : std::uint8_t {
+/// The demonstration or exercise of a step. `is_exercise` relies on the order of the values.
+enum class StepAction : std::uint8_t {
   none,
-  run,        ///< the topology is simulated
-  points,     ///< its single points of failure are lit up
-  fail,       ///< it is played back, and `parts` fail
-  compare,    ///< it is simulated beside `other`
-  design,     ///< exercise: the class changes it until it meets `goals`
-  find,       ///< exercise: the class selects its fault
-  calculate,  ///< exercise: the class types one of its figures
+  simulate,
+  show_spofs,            ///< highlight the single points of failure (SPOFs)
+  inject_failures,       ///< play back a run in which `target_names` fail
+  compare,               ///< simulate the design and `second_design` side by side
+  design_exercise,       ///< the student edits the topology until it meets `goals`
+  find_exercise,         ///< the student selects the weak points of the topology
+  calculation_exercise,  ///< the student calculates a metric and types it in
 };
-inline bool is_exercise(Deed deed) { return deed >= Deed::design; }
+inline bool is_exercise(StepAction action) { return action >= StepAction::design_exercise; }
 
 struct LessonDesign {
-  std::string name;           ///< of its file: "school.yaml"
-  std::string text;           ///< it names no other file
-  PreparedPtr topology = {};  ///< null: the text has errors, and can only be looked at
+  std::string file_name;
+  std::string yaml;  ///< self-contained: refers to no other file
+  /// Null if the YAML has errors; it can then only be displayed.
+  PreparedTopologyPtr topology = {};
 };
 using LessonDesignPtr = std::shared_ptr<const LessonDesign>;
 
-/// A key to which the class may give another value.
-struct FreeKey {
+/// A topology key whose value the student may change in a design exercise.
+struct EditableKey {
   std::string key;
-  std::string range = {};  ///< as it is written; empty: any value
-  double low = 0.0;        ///< in SI units; of a distribution its mean counts
-  double high = std::numeric_limits<double>::infinity();
+  std::string range_text = {};  ///< as written, such as "4h..24h"; empty: any value
+  double min_value = 0.0;       ///< in SI units; a distribution is compared by its mean
+  double max_value = std::numeric_limits<double>::infinity();
 };
 
 struct DesignGoals {
-  std::optional<double> availability;  ///< at least
-  std::optional<double> most_parts;
-  std::optional<double> most_points;
-  std::optional<double> budget;  ///< for all purchases
-  std::vector<FreeKey> may_change;
+  std::optional<double> min_availability;
+  std::optional<double> max_components;
+  std::optional<double> max_spofs;
+  std::optional<double> budget;  ///< limit on the sum of all purchase prices
+  std::vector<EditableKey> editable_keys;
 };
 
-inline constexpr const char* kFindPoints = "single_points";
-inline constexpr const char* kFindCause = "largest_cause";
+inline constexpr const char* kFindSpofs = "single_points";
+inline constexpr const char* kFindLargestCause = "largest_cause";
 
 struct LessonStep {
   struct Answer {
     std::string text;
-    bool right = false;      ///< whatever is seen
-    std::string point = {};  ///< right if this component is a single point of failure
-    double from = -std::numeric_limits<double>::infinity();
-    double below = std::numeric_limits<double>::infinity();
+    bool is_declared_correct = false;  ///< unless the result matches an earlier answer
+    std::string spof_name = {};        ///< correct if this component is a single point of failure
+    // The answer is correct if lower_bound <= the step's `deciding_metric` < upper_bound.
+    double lower_bound = -std::numeric_limits<double>::infinity();
+    double upper_bound = std::numeric_limits<double>::infinity();
   };
   std::string title;
-  std::string text;  ///< Markdown, as the explanation and the hints
+  std::string text;  ///< Markdown, like `explanation` and `hints`
   std::string question;
   std::vector<Answer> answers;
-  /// The figure that decides, or that is calculated; kFindPoints; kFindCause. Empty: the file says
-  /// which answer is right, or which `parts` are the fault.
-  std::string judged_by;
-  Deed deed = Deed::none;
-  LessonDesignPtr design;          ///< on the canvas; null: nothing yet
-  LessonDesignPtr other;           ///< to compare with; of an exercise its solution
-  std::vector<std::string> parts;  ///< that fail, in this order; or that are to be found
-  double apart_s = 0.0;            ///< from one failure to the next
+  /// The metric that decides the correct answer or that the student calculates, or `kFindSpofs` or
+  /// `kFindLargestCause`. Empty if the answers or `target_names` define what is correct.
+  std::string deciding_metric;
+  StepAction action = StepAction::none;
+  LessonDesignPtr design;         ///< the topology on the canvas; null if no step has named one yet
+  LessonDesignPtr second_design;  ///< the design to compare with, or a design exercise's solution
+  /// Components to fail, in order, or for the student to find.
+  std::vector<std::string> target_names;
+  double failure_interval_s = 0.0;  ///< time between consecutive injected failures
   DesignGoals goals;
   std::vector<std::string> hints;
-  std::string explanation;  ///< after the deed
+  std::string explanation;  ///< shown after the action
 
-  bool is_scored() const { return !answers.empty() || is_exercise(deed); }
+  bool is_scored() const { return !answers.empty() || is_exercise(action); }
 };
 
 struct Lesson {
   std::string path;
-  std::string text;  ///< of the file
+  std::string source_text;
   std::string title;
-  std::string about;
+  std::string description;
   std::string author;
   std::vector<LessonStep> steps;
-  std::map<std::string, std::string> pictures;  ///< as data URLs, by their names in the texts
-  /// Topologies and pictures that are inside the file or beside it, by name.
+  std::map<std::string, std::string> images;  ///< data URLs, by their name in the Markdown
+  /// Contents, by name, of the topologies and images that are embedded or in the lesson's folder.
   std::map<std::string, std::string> files;
 };
 
-/// Throws std::invalid_argument, with each problem at its line, if something is wrong; and
+/// Reads and validates a lesson. Throws std::invalid_argument with all errors and their lines, or
 /// std::runtime_error if the file cannot be read.
 Lesson read_lesson(const std::string& path);
-/// Title, about and author alone: nothing is checked, and no topology is loaded.
-Lesson read_lesson_head(const std::string& path);
-/// Whether a file is a lesson rather than a topology.
-bool is_lesson(const std::string& path);
+/// Reads only the title, description and author. Validates nothing and loads no topology.
+Lesson read_lesson_metadata(const std::string& path);
+bool is_lesson_file(const std::string& path);
 
-/// The paths of the lessons that come with nines, in their order. `language`: "en" or "ko".
-std::vector<std::string> lesson_paths(const std::string& language);
+/// Returns the paths of the lessons shipped with nines, by number. `language` is "en" or "ko".
+std::vector<std::string> bundled_lesson_paths(const std::string& language);
 
-/// The text of the lesson with its topologies and pictures inside. Throws std::invalid_argument if
-/// that is too large to be read again.
-std::string packed(const Lesson& lesson);
+/// Returns the lesson's YAML with its topologies and images embedded under `files`. Throws
+/// std::invalid_argument if the result would be too large to read back.
+std::string pack_lesson(const Lesson& lesson);
 
 }  // namespace nines

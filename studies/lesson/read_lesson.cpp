@@ -1,4 +1,4 @@
-// Reads a lesson, and checks all that it names before a class sees it.
+// Reads a lesson file and validates its keys and names, so that errors surface before the class.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -9,8 +9,8 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/lesson/files.hpp"
-#include "studies/lesson/named_parts.hpp"
-#include "studies/lesson/record.hpp"
+#include "studies/lesson/name_lookup.hpp"
+#include "studies/lesson/schema.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/factor.hpp"
 #include "topologies/document/document.hpp"
@@ -21,39 +21,46 @@
 namespace nines {
 namespace {
 
-std::string text_at(const Settings& s, const char* key) { return s.has(key) ? s.text(key) : ""; }
+std::string text_or_empty(const Settings& s, const char* key) {
+  return s.has(key) ? s.text(key) : "";
+}
 
-NamedAt name_at(const Settings& s, const char* key) { return {s.text(key), s.at(key).place}; }
+LocatedName located_text(const Settings& s, const char* key) {
+  return {s.text(key), s.at(key).span};
+}
 
-/// In {…} a comma ends a text, and YAML takes the words behind it for keys without a value.
-void join_cut_texts(Node& node, const Source& source, Diagnostics& diagnostics) {
-  for (Node& item : node.items) join_cut_texts(item, source, diagnostics);
-  const auto is_rest = [&](const MapEntry& entry) {
-    const std::size_t next = source.text().find_first_not_of(" \n", entry.key.place.end);
-    return entry.value.kind == Node::Kind::null && next != std::string::npos &&
+/// Reports unquoted texts that a comma cuts short inside {…}, and removes the remaining fragments,
+/// which YAML parses as keys without values.
+void report_texts_cut_by_comma(YamlValue& node, const SourceText& source,
+                               Diagnostics& diagnostics) {
+  for (YamlValue& item : node.items) report_texts_cut_by_comma(item, source, diagnostics);
+  const auto is_text_fragment = [&](const MapEntry& entry) {
+    const std::size_t next = source.text().find_first_not_of(" \n", entry.key.span.end);
+    return entry.value.kind == YamlValue::Kind::null && next != std::string::npos &&
            source.text()[next] != ':';
   };
   for (auto entry = node.entries.begin(); entry != node.entries.end(); ++entry) {
-    join_cut_texts(entry->value, source, diagnostics);
-    const auto end = std::find_if_not(entry + 1, node.entries.end(), is_rest);
-    if (end == entry + 1 || entry->value.kind != Node::Kind::scalar || entry->value.quoted)
+    report_texts_cut_by_comma(entry->value, source, diagnostics);
+    const auto end = std::find_if_not(entry + 1, node.entries.end(), is_text_fragment);
+    if (end == entry + 1 || entry->value.kind != YamlValue::Kind::scalar || entry->value.is_quoted)
       continue;
-    const Place whole{entry->value.place.begin, std::prev(end)->key.place.end};
-    diagnostics.add(whole, fmt::format("a comma ends the value of '{}'", entry->key.text),
-                    "write " + in_quotes(source.at(whole)));
+    const SourceSpan full_span{entry->value.span.begin, std::prev(end)->key.span.end};
+    diagnostics.add_error(full_span, fmt::format("a comma ends the value of '{}'", entry->key.text),
+                          "write " + double_quoted(source.text_at(full_span)));
     node.entries.erase(entry + 1, end);
   }
 }
 
-void add_keys(const Record& record, std::vector<std::string>& keys) {
-  for (const Parameter& p : record.parameters) {
-    add_once(keys, p.key);
-    if (p.record) add_keys(*p.record, keys);
+void collect_schema_keys(const MapSchema& schema, std::vector<std::string>& keys) {
+  for (const Parameter& p : schema.parameters) {
+    add_unique(keys, p.key);
+    if (p.schema) collect_schema_keys(*p.schema, keys);
   }
 }
 
-/// The words in braces that are meant as figures: not {n}, and not those in `code`.
-std::vector<std::string> words_in_braces(const std::string& text) {
+/// Returns the {placeholders} in `text`. Skips very short ones such as {n}, and those in code spans
+/// unless they name a metric.
+std::vector<std::string> find_placeholders(const std::string& text) {
   std::vector<std::string> words;
   bool is_code = false;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -62,10 +69,11 @@ std::vector<std::string> words_in_braces(const std::string& text) {
     const std::size_t end = text.find_first_of("{}:,\n", at + 1);
     if (end == std::string::npos || text[end] != '}' || end == at + 1) continue;
     const std::string word = text.substr(at + 1, end - at - 1);
-    const bool looks_like_figure =
+    const bool looks_like_metric =
         word.size() > 2 &&
         word.find_first_not_of("abcdefghijklmnopqrstuvwxyz_- ") == std::string::npos;
-    if ((looks_like_figure && !is_code) || lesson_figure(word) != nullptr) words.push_back(word);
+    if ((looks_like_metric && !is_code) || find_lesson_metric(word) != nullptr)
+      words.push_back(word);
   }
   return words;
 }
@@ -73,238 +81,262 @@ std::vector<std::string> words_in_braces(const std::string& text) {
 class StepReader {
  public:
   StepReader(const Settings& settings, LessonFiles& files, Diagnostics& diagnostics)
-      : s_(settings), files_(files), diagnostics_(diagnostics) {}
+      : settings_(settings), files_(files), diagnostics_(diagnostics) {}
 
-  /// `has_topology`: a step before it has named one.
-  LessonStep read(const Node& node, LessonDesignPtr before, bool has_topology) {
-    step_.title = text_at(s_, "title");
-    step_.text = text_at(s_, "text");
-    step_.question = text_at(s_, "question");
-    step_.explanation = text_at(s_, "explanation");
-    step_.judged_by = text_at(s_, "judged_by");
-    step_.design = s_.has("topology") ? files_.design(name_at(s_, "topology")) : std::move(before);
-    read_deed();
-    if (step_.deed != Deed::none && !has_topology && !s_.says("topology"))
-      diagnostics_.add(s_.place, "nothing is on the canvas yet", "write topology: one-server");
-    const Place named_at = s_.has("topology") ? s_.at("topology").place : s_.place;
-    if (step_.deed != Deed::none && files_.is_good(step_.design, named_at))
+  /// `has_topology` is true if an earlier step has named a topology, even an invalid one.
+  LessonStep read(const YamlValue& node, LessonDesignPtr previous_design, bool has_topology) {
+    step_.title = text_or_empty(settings_, "title");
+    step_.text = text_or_empty(settings_, "text");
+    step_.question = text_or_empty(settings_, "question");
+    step_.explanation = text_or_empty(settings_, "explanation");
+    step_.deciding_metric = text_or_empty(settings_, "judged_by");
+    step_.design = settings_.has("topology")
+                       ? files_.load_design(located_text(settings_, "topology"))
+                       : std::move(previous_design);
+    read_action();
+    if (step_.action != StepAction::none && !has_topology && !settings_.has_or_invalid("topology"))
+      diagnostics_.add_error(settings_.span, "nothing is on the canvas yet",
+                             "write topology: one-server");
+    const SourceSpan reference_span =
+        settings_.has("topology") ? settings_.at("topology").span : settings_.span;
+    if (step_.action != StepAction::none && files_.check_design(step_.design, reference_span))
       topology_ = step_.design->topology.get();
-    if (step_.deed == Deed::fail) read_failures();
-    if (step_.deed == Deed::compare) read_comparison();
-    if (step_.deed == Deed::design) read_goals(s_.record("design"), *node.find("design"));
-    if (step_.deed == Deed::find) read_fault();
-    if (step_.deed == Deed::calculate) step_.judged_by = s_.text("calculate");
-    if (step_.parts.size() < 2 && (step_.deed != Deed::fail || topology_ != nullptr))
-      diagnostics_.no_effect(s_, "apart", "'fail' does not name several parts", "leave it out");
+    if (step_.action == StepAction::inject_failures) read_failures();
+    if (step_.action == StepAction::compare) read_comparison();
+    if (step_.action == StepAction::design_exercise)
+      read_goals(settings_.map("design"), *node.find("design"));
+    if (step_.action == StepAction::find_exercise) read_find_targets();
+    if (step_.action == StepAction::calculation_exercise)
+      step_.deciding_metric = settings_.text("calculate");
+    if (step_.target_names.size() < 2 &&
+        (step_.action != StepAction::inject_failures || topology_ != nullptr))
+      diagnostics_.add_no_effect(settings_, "apart", "'fail' does not name several parts",
+                                 "leave it out");
     read_answers();
-    if (s_.has("hints")) read_hints(*node.find("hints"));
+    if (settings_.has("hints")) read_hints(*node.find("hints"));
     for (const char* key : {"text", "question", "explanation"}) {
-      if (s_.has(key)) check_text(key, name_at(s_, key));
+      if (settings_.has(key)) check_text(key, located_text(settings_, key));
     }
     return step_;
   }
 
  private:
-  void read_deed() {
-    for (const Deed deed : {Deed::run, Deed::points, Deed::fail, Deed::compare, Deed::design,
-                            Deed::find, Deed::calculate}) {
-      const char* const key = key_of(deed);
-      if (!s_.has(key) || ((deed == Deed::run || deed == Deed::points) && !s_.truth(key))) continue;
-      if (step_.deed != Deed::none) {
-        diagnostics_.add(
-            s_.at(key).key_place,
-            fmt::format("a step does one thing; expected '{}' or '{}'", key_of(step_.deed), key),
-            "write two steps");
+  void read_action() {
+    for (const StepAction action :
+         {StepAction::simulate, StepAction::show_spofs, StepAction::inject_failures,
+          StepAction::compare, StepAction::design_exercise, StepAction::find_exercise,
+          StepAction::calculation_exercise}) {
+      const char* const key = action_key(action);
+      if (!settings_.has(key) ||
+          ((action == StepAction::simulate || action == StepAction::show_spofs) &&
+           !settings_.boolean(key)))
+        continue;
+      if (step_.action != StepAction::none) {
+        diagnostics_.add_error(settings_.at(key).key_span,
+                               fmt::format("a step does one thing; expected '{}' or '{}'",
+                                           action_key(step_.action), key),
+                               "write two steps");
       }
-      step_.deed = deed;
+      step_.action = action;
     }
   }
 
   void read_failures() {
-    step_.apart_s = s_.number_or("apart", 0.0);
+    step_.failure_interval_s = settings_.number_or("apart", 0.0);
     if (topology_ != nullptr)
-      step_.parts = parts_that_fail(*topology_, s_.names("fail"), diagnostics_);
+      step_.target_names =
+          resolve_failure_targets(*topology_, settings_.names("fail"), diagnostics_);
   }
 
   void read_comparison() {
-    const NamedAt name = name_at(s_, "compare_with");
-    step_.other = files_.design(name);
-    if (!files_.is_good(step_.other, name.place) || topology_ == nullptr) return;
-    if (missing_services(*topology_, *step_.other->topology).size() < topology_->services.size())
+    const LocatedName name = located_text(settings_, "compare_with");
+    step_.second_design = files_.load_design(name);
+    if (!files_.check_design(step_.second_design, name.span) || topology_ == nullptr) return;
+    if (missing_services(*topology_, *step_.second_design->topology).size() <
+        topology_->services.size())
       return;
-    diagnostics_.add(name.place, fmt::format("'{}' has no service '{}', so nothing can be compared",
-                                             name.name, topology_->services.front().name));
+    diagnostics_.add_error(
+        name.span, fmt::format("'{}' has no service '{}', so nothing can be compared", name.name,
+                               topology_->services.front().name));
   }
 
-  void read_fault() {
-    const std::vector<NamedAt>& names = s_.names("find");
-    if (names.size() == 1 && (names[0].name == kFindPoints || names[0].name == kFindCause)) {
-      step_.judged_by = names[0].name;
+  void read_find_targets() {
+    const std::vector<LocatedName>& names = settings_.names("find");
+    if (names.size() == 1 && (names[0].name == kFindSpofs || names[0].name == kFindLargestCause)) {
+      step_.deciding_metric = names[0].name;
     } else if (topology_ != nullptr) {
-      step_.parts = parts_to_find(*topology_, names, diagnostics_);
+      step_.target_names = resolve_find_targets(*topology_, names, diagnostics_);
     }
   }
 
-  void read_free_keys(const Node& node) {
+  void read_editable_keys(const YamlValue& node) {
     std::vector<std::string> keys;
-    for (const Record* record : {&component_record(), &group_record(), &service_record()})
-      add_keys(*record, keys);
-    const auto add = [&](const Node& key) -> FreeKey& {
+    for (const MapSchema* schema : {&component_schema(), &group_schema(), &service_schema()})
+      collect_schema_keys(*schema, keys);
+    const auto add = [&](const YamlValue& key) -> EditableKey& {
       if (!contains(keys, key.text)) {
-        diagnostics_.add(key.place,
-                         fmt::format("no part, group or service has a key '{}'", key.text),
-                         nearest(key.text, keys).empty() ? "" : suggest(key.text, keys));
+        diagnostics_.add_error(
+            key.span, fmt::format("no part, group or service has a key '{}'", key.text),
+            closest_name(key.text, keys).empty() ? "" : suggestion_for(key.text, keys));
       }
-      return step_.goals.may_change.emplace_back(FreeKey{key.text});
+      return step_.goals.editable_keys.emplace_back(EditableKey{key.text});
     };
-    if (node.kind == Node::Kind::scalar) add(node);
-    for (const Node& key : node.items) add(key);
+    if (node.kind == YamlValue::Kind::scalar) add(node);
+    for (const YamlValue& key : node.items) add(key);
     for (const auto& [key, range] : node.entries) {
       const std::size_t dots = std::min(range.text.find(".."), range.text.size());
-      const auto low = number_of(range.text.substr(0, dots));
-      const auto high = number_of(range.text.substr(std::min(dots + 2, range.text.size())));
+      const auto low = parse_si_value(range.text.substr(0, dots));
+      const auto high = parse_si_value(range.text.substr(std::min(dots + 2, range.text.size())));
       add(key) = {key.text, range.text, low.value_or(0.0), high.value_or(0.0)};
       if (low && high && *low <= *high) continue;
-      diagnostics_.add(
-          range.place,
+      diagnostics_.add_error(
+          range.span,
           fmt::format("'{}' is {}; expected its least and its largest value, like 4h..24h or 1..3",
-                      key.text, range.described()));
+                      key.text, range.describe()));
     }
   }
 
-  void read_goals(const Settings& s, const Node& node) {
+  void read_goals(const Settings& s, const YamlValue& node) {
     const auto goal = [&](const char* key) {
       return s.has(key) ? std::optional(s.number(key)) : std::nullopt;
     };
     step_.goals = {
         goal("availability"), goal("most_parts"), goal("most_points"), goal("budget"), {}};
-    if (!s.says("availability") && !s.says("most_points")) {
-      diagnostics_.add(s_.at("design").key_place, "the exercise asks for no availability",
-                       "write availability: 99.9 % or most_points: 0");
+    if (!s.has_or_invalid("availability") && !s.has_or_invalid("most_points")) {
+      diagnostics_.add_error(settings_.at("design").key_span,
+                             "the exercise asks for no availability",
+                             "write availability: 99.9 % or most_points: 0");
     }
     if (s.has("budget") && topology_ != nullptr) {
       const std::string& currency = topology_->costs.currency;
       if (currency.empty()) {
-        diagnostics_.no_effect(s, "budget", "the topology has no prices", "leave it out");
+        diagnostics_.add_no_effect(s, "budget", "the topology has no prices", "leave it out");
       } else if (s.at("budget").text.find(currency) == std::string::npos) {
-        diagnostics_.add(s.at("budget").place, "the prices of the topology are in " + currency,
-                         fmt::format("write {:.0f} {}", s.number("budget"), currency));
+        diagnostics_.add_error(s.at("budget").span, "the prices of the topology are in " + currency,
+                               fmt::format("write {:.0f} {}", s.number("budget"), currency));
       }
     }
-    if (s.has("may_change")) read_free_keys(*node.find("may_change"));
+    if (s.has("may_change")) read_editable_keys(*node.find("may_change"));
     if (!s.has("solution")) return;
-    step_.other = files_.design(name_at(s, "solution"));
-    files_.is_good(step_.other, s.at("solution").place);
+    step_.second_design = files_.load_design(located_text(s, "solution"));
+    files_.check_design(step_.second_design, s.at("solution").span);
   }
 
   void read_bound(const Settings& answer, const char* key, double& value) {
     if (!answer.has(key)) return;
-    const LessonFigure* const judge = lesson_figure(step_.judged_by);
-    if (judge == nullptr) {
-      if (s_.says("judged_by")) return;
-      diagnostics_.add(answer.at(key).key_place,
-                       fmt::format("'{}' has no effect without 'judged_by'", key),
-                       "write judged_by: downtime, or right: true");
+    const LessonMetric* const metric = find_lesson_metric(step_.deciding_metric);
+    if (metric == nullptr) {
+      if (settings_.has_or_invalid("judged_by")) return;
+      diagnostics_.add_error(answer.at(key).key_span,
+                             fmt::format("'{}' has no effect without 'judged_by'", key),
+                             "write judged_by: downtime, or right: true");
       return;
     }
     const std::string& text = answer.text(key);
-    const Parsed<double> parsed =
-        judge->unit == LessonFigure::Unit::number && !text.ends_with('%') ? parse_number(text)
-        : judge->unit == LessonFigure::Unit::time ? parse_quantity(text, Dimension::duration)
-                                                  : parse_quantity(text, Dimension::fraction);
+    const ParseResult<double> parsed =
+        metric->unit == LessonMetric::Unit::number && !text.ends_with('%') ? parse_number(text)
+        : metric->unit == LessonMetric::Unit::duration ? parse_quantity(text, Dimension::duration)
+                                                       : parse_quantity(text, Dimension::fraction);
     value = parsed.value.value_or(value);
     if (parsed.value) return;
-    diagnostics_.add(answer.at(key).place,
-                     fmt::format("'{}' is \"{}\"; expected {}", key, text, parsed.expected),
-                     parsed.hint);
+    diagnostics_.add_error(answer.at(key).span,
+                           fmt::format("'{}' is \"{}\"; expected {}", key, text, parsed.expected),
+                           parsed.hint);
   }
 
   void read_answers() {
-    if (is_exercise(step_.deed)) {
+    if (is_exercise(step_.action)) {
       for (const char* key : {"answers", "judged_by"})
-        diagnostics_.no_effect(s_, key, "the step is an exercise", "leave it out");
+        diagnostics_.add_no_effect(settings_, key, "the step is an exercise", "leave it out");
       return;
     }
-    const LessonFigure* const judge = lesson_figure(step_.judged_by);
-    if (judge != nullptr && !contains(judge->of, step_.deed) && !has_refused_deed()) {
-      diagnostics_.add(s_.at("judged_by").place,
-                       fmt::format("'{}' is known after '{}', which the step does not have",
-                                   step_.judged_by, key_of(judge->of.front())));
+    const LessonMetric* const metric = find_lesson_metric(step_.deciding_metric);
+    if (metric != nullptr && !contains(metric->actions, step_.action) &&
+        !may_have_invalid_action()) {
+      diagnostics_.add_error(
+          settings_.at("judged_by").span,
+          fmt::format("'{}' is known after '{}', which the step does not have",
+                      step_.deciding_metric, action_key(metric->actions.front())));
     }
-    bool may_be_right = false;
-    for (const Entry& entry : s_.table("answers")) {
+    bool has_correct_answer = false;
+    for (const TableEntry& entry : settings_.table("answers")) {
       const Settings& a = entry.settings;
-      LessonStep::Answer answer{text_at(a, "text"), a.truth("right")};
-      if (step_.deed != Deed::points) {
-        diagnostics_.no_effect(a, "point", "the step does not have 'points: true'");
+      LessonStep::Answer answer{text_or_empty(a, "text"), a.boolean("right")};
+      if (step_.action != StepAction::show_spofs) {
+        diagnostics_.add_no_effect(a, "point", "the step does not have 'points: true'");
       } else if (a.has("point") && topology_ != nullptr) {
-        answer.point = part_called(*topology_, name_at(a, "point"), diagnostics_);
+        answer.spof_name =
+            resolve_single_component(*topology_, located_text(a, "point"), diagnostics_);
       }
-      read_bound(a, "from", answer.from);
-      read_bound(a, "below", answer.below);
-      may_be_right =
-          may_be_right || answer.right || a.has("point") || a.has("from") || a.has("below");
+      read_bound(a, "from", answer.lower_bound);
+      read_bound(a, "below", answer.upper_bound);
+      has_correct_answer = has_correct_answer || answer.is_declared_correct || a.has("point") ||
+                           a.has("from") || a.has("below");
       step_.answers.push_back(std::move(answer));
     }
     if (step_.question.empty() != step_.answers.empty()) {
-      diagnostics_.add(s_.place, "a question and its answers go together");
-    } else if (!step_.answers.empty() && !may_be_right) {
-      diagnostics_.add(s_.at("answers").place, "no answer is ever right",
-                       "write right: true at one of them");
+      diagnostics_.add_error(settings_.span, "a question and its answers go together");
+    } else if (!step_.answers.empty() && !has_correct_answer) {
+      diagnostics_.add_error(settings_.at("answers").span, "no answer is ever right",
+                             "write right: true at one of them");
     }
   }
 
-  bool has_refused_deed() const { return step_.deed == Deed::none && !s_.refused.empty(); }
+  bool may_have_invalid_action() const {
+    return step_.action == StepAction::none && !settings_.invalid.empty();
+  }
 
-  void read_hints(const Node& hints) {
-    if (!is_exercise(step_.deed) && !has_refused_deed())
-      diagnostics_.no_effect(s_, "hints", "the step is no exercise", "leave it out");
-    for (const Node& hint : hints.kind == Node::Kind::sequence ? hints.items : std::vector{hints}) {
-      if (hint.kind == Node::Kind::scalar) {
+  void read_hints(const YamlValue& hints) {
+    if (!is_exercise(step_.action) && !may_have_invalid_action())
+      diagnostics_.add_no_effect(settings_, "hints", "the step is no exercise", "leave it out");
+    for (const YamlValue& hint :
+         hints.kind == YamlValue::Kind::sequence ? hints.items : std::vector{hints}) {
+      if (hint.kind == YamlValue::Kind::scalar) {
         step_.hints.push_back(hint.text);
-        check_text("hints", {hint.text, hint.place});
+        check_text("hints", {hint.text, hint.span});
       } else {
-        diagnostics_.add(hint.place, fmt::format("a hint is {}; expected a text", hint.described()),
-                         "put it in quotes; without them a colon begins a map");
+        diagnostics_.add_error(hint.span,
+                               fmt::format("a hint is {}; expected a text", hint.describe()),
+                               "put it in quotes; without them a colon begins a map");
       }
     }
   }
 
-  void check_text(const std::string& key, const NamedAt& text) {
-    files_.read_pictures(text.name, text.place);
-    std::vector<std::string> shown;
-    for (const LessonFigure& figure : lesson_figures()) {
-      if (contains(figure.of, step_.deed)) shown.emplace_back(figure.word);
+  void check_text(const std::string& key, const LocatedName& text) {
+    files_.load_images(text.name, text.span);
+    std::vector<std::string> available_metrics;
+    for (const LessonMetric& metric : lesson_metrics()) {
+      if (contains(metric.actions, step_.action)) available_metrics.emplace_back(metric.name);
     }
-    for (const std::string& word : words_in_braces(text.name)) {
-      const LessonFigure* const figure = lesson_figure(word);
+    for (const std::string& word : find_placeholders(text.name)) {
+      const LessonMetric* const metric = find_lesson_metric(word);
       if (key != "explanation") {
-        if (figure == nullptr) continue;
-        diagnostics_.add(text.place,
-                         fmt::format("{{{}}} is not known before the step is done", word),
-                         "write it in the explanation");
-      } else if (!contains(shown, word) && !has_refused_deed()) {
-        diagnostics_.add(
-            text.place,
-            figure == nullptr
+        if (metric == nullptr) continue;
+        diagnostics_.add_error(text.span,
+                               fmt::format("{{{}}} is not known before the step is done", word),
+                               "write it in the explanation");
+      } else if (!contains(available_metrics, word) && !may_have_invalid_action()) {
+        diagnostics_.add_error(
+            text.span,
+            metric == nullptr
                 ? fmt::format("{{{}}} is no figure", word)
                 : fmt::format("{{{}}} is known after '{}', which the step does not have", word,
-                              key_of(figure->of.front())),
-            shown.empty() ? "" : suggest(word, shown));
+                              action_key(metric->actions.front())),
+            available_metrics.empty() ? "" : suggestion_for(word, available_metrics));
       }
     }
   }
 
-  const Settings& s_;
+  const Settings& settings_;
   LessonFiles& files_;
   Diagnostics& diagnostics_;
   LessonStep step_;
-  const Topology* topology_ = nullptr;  ///< null: the step does nothing, or it has errors
+  const Topology* topology_ = nullptr;  ///< null if the step has no action or no valid topology
 };
 
-Lesson head_of(const Source& source, const Node& root) {
+Lesson read_metadata(const SourceText& source, const YamlValue& root) {
   const auto text = [&](const char* key) {
-    const Node* const node = root.find(key);
+    const YamlValue* const node = root.find(key);
     return node == nullptr ? "" : node->text;
   };
   return {source.path(), source.text(), text("title"), text("about"), text("author"), {}, {}, {}};
@@ -313,48 +345,52 @@ Lesson head_of(const Source& source, const Node& root) {
 }  // namespace
 
 Lesson read_lesson(const std::string& path) {
-  const Source source = source_of_file(path);
+  const SourceText source = read_source_file(path);
   Diagnostics diagnostics;
-  Node root = read_document(source, diagnostics);
+  YamlValue root = parse_yaml(source, diagnostics);
   if (diagnostics.empty() && root.find("nines") != nullptr)
-    diagnostics.add(root.entries.front().key.place, "the file is a topology; expected a lesson");
-  if (!diagnostics.empty()) throw std::invalid_argument(render(diagnostics.sorted(), source));
-  join_cut_texts(root, source, diagnostics);
-  Checker checker(diagnostics, {});
-  const Settings settings = checker.record(root, lesson_record(), "a lesson");
-  Lesson lesson = head_of(source, root);
+    diagnostics.add_error(root.entries.front().key.span,
+                          "the file is a topology; expected a lesson");
+  if (!diagnostics.empty())
+    throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source));
+  report_texts_cut_by_comma(root, source, diagnostics);
+  SchemaChecker checker(diagnostics, {});
+  const Settings settings = checker.check_map(root, lesson_schema(), "a lesson");
+  Lesson lesson = read_metadata(source, root);
   LessonFiles files(source, settings.has("files") ? root.find("files") : nullptr, diagnostics);
   bool has_topology = false;
-  for (const Entry& entry : settings.table("steps")) {
-    const Node& node = root.find("steps")->items[lesson.steps.size()];
+  for (const TableEntry& entry : settings.table("steps")) {
+    const YamlValue& node = root.find("steps")->items[lesson.steps.size()];
     lesson.steps.push_back(
         StepReader(entry.settings, files, diagnostics)
             .read(node, lesson.steps.empty() ? nullptr : lesson.steps.back().design, has_topology));
-    has_topology = has_topology || entry.settings.says("topology");
+    has_topology = has_topology || entry.settings.has_or_invalid("topology");
   }
   if (lesson.steps.empty() && diagnostics.empty())
-    diagnostics.add(root.place, "a lesson without steps", "write steps: [{title: …}]");
+    diagnostics.add_error(root.span, "a lesson without steps", "write steps: [{title: …}]");
   if (!diagnostics.empty())
-    throw std::invalid_argument(render(diagnostics.sorted(), source) + files.errors());
-  files.hand_to(lesson);
+    throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source) +
+                                files.design_errors());
+  files.copy_files_to(lesson);
   return lesson;
 }
 
-Lesson read_lesson_head(const std::string& path) {
-  const Source source = source_of_file(path);
+Lesson read_lesson_metadata(const std::string& path) {
+  const SourceText source = read_source_file(path);
   Diagnostics ignored;
-  return head_of(source, read_document(source, ignored));
+  return read_metadata(source, parse_yaml(source, ignored));
 }
 
-bool is_lesson(const std::string& path) { return has_first_key(path, "nines-lesson"); }
+bool is_lesson_file(const std::string& path) { return has_top_level_key(path, "nines-lesson"); }
 
-std::vector<std::string> lesson_paths(const std::string& language) {
-  const std::filesystem::path folder = folder_of("NINES_LESSONS", "studies/lessons") / language;
-  std::vector<std::string> names = names_in(folder);
-  // 10 comes after 9.
+std::vector<std::string> bundled_lesson_paths(const std::string& language) {
+  const std::filesystem::path folder =
+      find_data_folder("NINES_LESSONS", "studies/lessons") / language;
+  std::vector<std::string> names = list_yaml_names(folder);
+  // Sort by leading number, so that lesson 10 follows lesson 9.
   std::ranges::stable_sort(
       names, {}, [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
-  for (std::string& name : names) name = path_in(folder, name);
+  for (std::string& name : names) name = find_yaml_file(folder, name);
   return names;
 }
 

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/statistics/interval.hpp"
+#include "engine/statistics/confidence_interval.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/rare_events/combine.hpp"
@@ -16,255 +16,270 @@
 namespace nines {
 namespace {
 
-constexpr double kScreeningBlocks = 10.0;     // n0 of the procedures, of runs of a year
-constexpr std::uint64_t kFewestRuns = 100;    // that earned of a measure, before a walk decides
-constexpr std::size_t kFewestWithCosts = 20;  // whose costs differ by chance, likewise
+constexpr double kScreeningBlocks = 10.0;       // first-stage sample size n0, for one-year runs
+constexpr std::uint64_t kMinNonzeroRuns = 100;  // needed before a partial sum alone may decide
+// needed before a partial sum alone may compare costs
+constexpr std::size_t kMinDifferingBlocks = 20;
 
-/// How many runs earned anything of a measure.
-std::uint64_t runs_that_earned(const RunsSummary& summary, std::size_t service, Compared measure) {
+/// Returns the number of runs in which `measure` was not zero.
+std::uint64_t count_nonzero_runs(const RunsSummary& summary, std::size_t service,
+                                 ComparedMeasure measure) {
   const ServiceSummary& s = summary.services[service];
   switch (measure) {
-    case Compared::unavailability:
+    case ComparedMeasure::unavailability:
       return s.runs_with_downtime;
-    case Compared::outages_per_year:
+    case ComparedMeasure::outages_per_year:
       return s.runs_with_outage;
-    case Compared::failed_requests_per_year:
-      return s.unserved.added;
-    case Compared::cost_per_year:
-      return summary.costs.all.added;
-    case Compared::lost_writes_per_year:
+    case ComparedMeasure::failed_requests_per_year:
+      return s.failed_requests.runs_added;
+    case ComparedMeasure::cost_per_year:
+      return summary.costs.total.runs_added;
+    case ComparedMeasure::lost_writes_per_year:
       break;
   }
-  std::uint64_t runs = 0;  // of the group that had most of them
-  for (const GroupSummary& group : summary.groups) runs = std::max(runs, group.losses.added);
+  std::uint64_t runs = 0;  // the maximum over the groups
+  for (const GroupSummary& group : summary.groups)
+    runs = std::max(runs, group.write_loss_events.runs_added);
   return runs;
 }
 
-/// The same of the runs whose blocks are judged. With branches nearly all earn a little: those
-/// count that make most of the sum.
-double runs_that_tell(const DesignResult& result, std::size_t service, Compared measure) {
-  const Outcome& outcome = result.outcome();
+/// Returns how many runs inform the estimate of `measure`: the non-zero plain runs or, with
+/// branches, the effective sample size, because nearly every run then contributes a little.
+double count_effective_runs(const DesignResult& result, std::size_t service,
+                            ComparedMeasure measure) {
+  const CampaignOutcome& outcome = result.outcome();
   if (!result.series().has_branches())
-    return static_cast<double>(runs_that_earned(outcome.summary, service, measure));
+    return static_cast<double>(count_nonzero_runs(outcome.summary, service, measure));
   const ServiceSummary& s = outcome.branches->services[service];
-  if (measure == Compared::outages_per_year) return effective_sample_size(s.counts);
-  if (measure == Compared::failed_requests_per_year) return effective_sample_size(s.unserved);
-  if (measure != Compared::lost_writes_per_year) return effective_sample_size(s.down);
+  if (measure == ComparedMeasure::outages_per_year) return effective_sample_size(s.outage_counts);
+  if (measure == ComparedMeasure::failed_requests_per_year)
+    return effective_sample_size(s.failed_requests);
+  if (measure != ComparedMeasure::lost_writes_per_year) return effective_sample_size(s.downtime);
   PairSums lost;
   for (const GroupSummary& group : outcome.branches->groups) lost.merge(group.lost_writes);
   return effective_sample_size(lost);
 }
 
-/// The figures of the chosen design are worth a second of effort beyond the decision.
-bool has_few_branches(const DesignResult& result) {
-  const Outcome& outcome = result.outcome();
-  constexpr std::uint64_t kEffort_us = 1'000'000;
-  return result.series().has_branches() && outcome.branches->events < kEffort_us &&
+/// True while the chosen design's downtime is undersampled and its branches took less than 1 s.
+bool needs_more_branches(const DesignResult& result) {
+  const CampaignOutcome& outcome = result.outcome();
+  constexpr std::uint64_t kExtraEffort_us = 1'000'000;
+  return result.series().has_branches() && outcome.branches->events < kExtraEffort_us &&
          std::ranges::any_of(outcome.branches->services, [](const ServiceSummary& s) {
-           return s.down.x > 0 && effective_sample_size(s.down) < kFewestRuns;
+           return s.downtime.x > 0 && effective_sample_size(s.downtime) < kMinNonzeroRuns;
          });
 }
 
-/// Whether the plain runs of a checked design lack harm that could change a decision.
+/// True if rare-event sampling found harm that the plain runs missed and that may change a verdict.
 bool has_rare_harm(const Estimates& estimates) {
-  constexpr double kMatters = 0.01;  // of a figure
-  const auto in_service = [](const ServiceEstimates& s) {
-    return s.unseen_unavailability > kMatters * s.unavailability.value ||
+  constexpr double kMinRelativeHarm = 0.01;  // unobserved harm, as a share of the estimate
+  const auto service_has_harm = [](const ServiceEstimates& s) {
+    return s.unsampled_unavailability > kMinRelativeHarm * s.unavailability.value ||
            (s.failed_requests_per_year &&
-            s.unseen_requests_per_year > kMatters * s.failed_requests_per_year->value);
+            s.unsampled_requests_per_year > kMinRelativeHarm * s.failed_requests_per_year->value);
   };
-  const auto in_group = [](const GroupEstimates& g) {
-    return g.losses &&
-           g.losses->unseen_writes_per_year > kMatters * g.losses->lost_writes_per_year.value;
+  const auto group_has_harm = [](const GroupEstimates& g) {
+    return g.losses && g.losses->unsampled_writes_per_year >
+                           kMinRelativeHarm * g.losses->lost_writes_per_year.value;
   };
-  return uses_branches(estimates) || std::ranges::any_of(estimates.services, in_service) ||
-         std::ranges::any_of(estimates.groups, in_group);
+  return uses_branches(estimates) || std::ranges::any_of(estimates.services, service_has_harm) ||
+         std::ranges::any_of(estimates.groups, group_has_harm);
 }
 
-/// The largest that one loss of writes of a group may be taken for, where none was seen: what is
-/// offered in the longest mean repair, as with outages, or while its copies lag.
-double assumed_loss(const System& system, const CompiledGroup::Copies& copies, double horizon_s) {
+/// Returns the assumed size of a write loss that no run has observed: the writes offered during the
+/// longest mean repair time or the longest mean replication lag, whichever is longer.
+double assumed_writes_per_loss(const System& system,
+                               const CompiledGroup::ReplicationMeasures& replication,
+                               double horizon_s) {
   const double assumed_s =
-      std::min(std::max(system.longest_mean_repair_s, copies.longest_lag_s), horizon_s);
+      std::min(std::max(system.longest_mean_repair_s, replication.max_mean_lag_s), horizon_s);
   double loss = 0.0;
-  for (const CompiledWrites& writes : copies.writes) {
-    loss += writes.offered_per_s * writes.share * assumed_s;
+  for (const WriteSource& writes : replication.writes) {
+    loss += writes.offered_per_s * writes.write_share * assumed_s;
   }
   return loss;
 }
 
-/// Lost writes of all groups a year, also where a group has lost none yet.
-Estimate lost_writes(const System& system, const Estimates& estimates, const RunsSummary& summary,
-                     double confidence) {
+/// Returns the yearly lost writes of all groups. The upper limit is finite even with no losses.
+Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
+                                    const RunsSummary& summary, double confidence) {
   const double horizon_s = summary.observed_s / static_cast<double>(summary.runs);
-  Estimate all{0.0, 0.0, 0.0};
-  for (const GroupEstimates& group : estimates.groups) {  // those that tell anything
+  Estimate total{0.0, 0.0, 0.0};
+  for (const GroupEstimates& group : estimates.groups) {
     const auto& losses = group.losses;
-    if (!losses || !losses->counted) continue;
+    if (!losses || !losses->has_write_rate) continue;
     const auto compiled = std::ranges::find(system.groups, group.name, &CompiledGroup::name);
-    Estimate of_group = losses->lost_writes_per_year;
-    if (!std::isfinite(of_group.high)) {
-      of_group.high = rate_of_none(summary.runs, confidence) * kYear_s / horizon_s *
-                      assumed_loss(system, *compiled->copies, horizon_s);
-      of_group.high = std::max(of_group.high, of_group.value);
+    Estimate group_loss = losses->lost_writes_per_year;
+    if (!std::isfinite(group_loss.high)) {
+      group_loss.high = zero_event_upper_bound(summary.runs, confidence) * kYear_s / horizon_s *
+                        assumed_writes_per_loss(system, *compiled->replication, horizon_s);
+      group_loss.high = std::max(group_loss.high, group_loss.value);
     }
-    all = {all.value + of_group.value, all.low + of_group.low, all.high + of_group.high};
+    total = {total.value + group_loss.value, total.low + group_loss.low,
+             total.high + group_loss.high};
   }
-  return all;
+  return total;
 }
 
 bool has_priced_losses(const CompiledCosts& costs) {
   const auto is_price = [](double price) { return price > 0; };
-  return costs.lost_write > 0 || std::ranges::any_of(costs.downtime_per_s, is_price) ||
-         std::ranges::any_of(costs.failed_request, is_price);
+  return costs.lost_write_cost > 0 || std::ranges::any_of(costs.downtime_cost_per_s, is_price) ||
+         std::ranges::any_of(costs.failed_request_cost, is_price);
 }
 
-/// How often `next_round` may look at a design: at block counts that grow by a quarter.
-constexpr double kMostLooks = 100.0;
-/// Part of the error of a decision that intervals have, at all looks; the rest is the walk's.
-constexpr double kByIntervals = 0.1;
+/// Upper limit on how often a design is tested; its block count grows by a quarter each time.
+constexpr double kMaxInterimTests = 100.0;
+/// Share of a test's error probability for interim confidence intervals; partial sums get the rest.
+constexpr double kIntervalErrorShare = 0.1;
 
-/// On which side of a bound a measure surely is.
-enum class Side : unsigned char { open, below, above };
+/// The outcome of testing a measure against its bound.
+enum class BoundSide : unsigned char { undecided, satisfied, violated };
 
-/// Intervals of a design at one error: dearer than a walk, so made when they are asked for.
-class Intervals {
+/// Tests a design's confidence intervals against bounds, at a one-sided error rate. The intervals
+/// cost more to compute than a partial sum, so they are computed on first use.
+class IntervalTest {
  public:
-  Intervals(const DesignResult& result, double beta) : result_(result), beta_(beta) {}
+  IntervalTest(const DesignResult& result, double error_rate)
+      : result_(result), error_rate_(error_rate) {}
 
-  Side side(std::size_t service, Compared measure, double bound) {
-    const std::optional<Estimate> e = of(service, measure);
-    return !e                 ? Side::open
-           : e->high <= bound ? Side::below
-           : e->low >= bound  ? Side::above
-                              : Side::open;
+  BoundSide classify(std::size_t service, ComparedMeasure measure, double bound) {
+    const std::optional<Estimate> e = estimate_for(service, measure);
+    return !e                 ? BoundSide::undecided
+           : e->high <= bound ? BoundSide::satisfied
+           : e->low >= bound  ? BoundSide::violated
+                              : BoundSide::undecided;
   }
-  /// Of a measure that is not known by block: by all of its intervals, within the tolerance.
-  Side side(const Bound& of_all) {
-    const auto all = estimates_under(of_all, estimates());
-    if (all.empty()) {
+  /// Tests a measure that has no per-block values, using all its intervals and the tolerance.
+  BoundSide classify(const MeasureBound& overall_bound) {
+    const auto bound_estimates = estimates_for_bound(overall_bound, estimates());
+    if (bound_estimates.empty()) {
       throw std::invalid_argument(
-          fmt::format("'objectives' bound {}, and a design has none", of_all.measure));
+          fmt::format("'objectives' bound {}, and a design has none", overall_bound.measure));
     }
     bool all_meet = true;
-    for (const auto& [own, e] : all) {
-      const Bound& bound = *own;
-      // Towards the bound from below, whichever side is the good one.
-      const double sign = bound.at_least ? -1.0 : 1.0;
-      const double best = !e ? 0.0 : sign * (bound.at_least ? e->high : e->low);
-      const double worst = !e ? 0.0 : sign * (bound.at_least ? e->low : e->high);
+    for (const auto& [service_bound, e] : bound_estimates) {
+      const MeasureBound& bound = *service_bound;
+      // Negate lower limits, so that smaller is always better.
+      const double sign = bound.is_minimum ? -1.0 : 1.0;
+      const double best = !e ? 0.0 : sign * (bound.is_minimum ? e->high : e->low);
+      const double worst = !e ? 0.0 : sign * (bound.is_minimum ? e->low : e->high);
       if (e && best > sign * bound.limit && worst > sign * bound.limit + bound.tolerance) {
-        return Side::above;
+        return BoundSide::violated;
       }
       all_meet = all_meet && e && worst <= sign * bound.limit + bound.tolerance;
     }
-    return all_meet ? Side::below : Side::open;
+    return all_meet ? BoundSide::satisfied : BoundSide::undecided;
   }
 
  private:
   const Estimates& estimates() {
     if (estimates_) return *estimates_;
     const CompiledDesign& design = result_.compiled();
-    Campaign strict = design.campaign;
-    strict.confidence = 1.0 - 2.0 * beta_;
-    return estimates_.emplace(estimate(*design.system, strict, result_.outcome(), Detail::means));
+    Campaign adjusted = design.campaign;
+    adjusted.confidence = 1.0 - 2.0 * error_rate_;
+    return estimates_.emplace(estimate(*design.system, adjusted, result_.outcome(), Detail::means));
   }
-  /// As an objective takes the measure.
-  std::optional<Estimate> of(std::size_t service, Compared measure) {
+  /// Returns the estimate that a bound applies to. Lost writes are summed over all groups.
+  std::optional<Estimate> estimate_for(std::size_t service, ComparedMeasure measure) {
     const System& system = *result_.compiled().system;
-    if (measure == Compared::lost_writes_per_year) {
-      return lost_writes(system, estimates(), result_.summary(), 1.0 - 2.0 * beta_);
+    if (measure == ComparedMeasure::lost_writes_per_year) {
+      return estimate_total_lost_writes(system, estimates(), result_.summary(),
+                                        1.0 - 2.0 * error_rate_);
     }
-    return estimate_of(estimates(), service, measure);
+    return compared_estimate(estimates(), service, measure);
   }
 
   const DesignResult& result_;
-  double beta_;
+  double error_rate_;
   std::optional<Estimates> estimates_;
 };
 
 }  // namespace
 
-/// How many decisions there are to make of a design: of each bound on each service, and of each
-/// objective of single runs.
-double PlanLeader::checks_of(const DesignResult& result) const {
+/// Returns the number of feasibility tests of a design: one for each bound on each service or
+/// group, and one for each RTO or RPO. Throws `InvalidDesign` if a bound applies to nothing.
+double PlanScheduler::count_constraints(const DesignResult& result) const {
   const System& system = *result.compiled().system;
-  double checks = 0.0;
-  for (const Bound& bound : question_.bounds) {
-    const std::optional<Compared> measure = by_block(bound.measure);
-    double found = measure ? 0.0 : static_cast<double>(result.compiled().topology->groups.size());
+  double constraints = 0.0;
+  for (const MeasureBound& bound : settings_.bounds) {
+    const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
+    double subjects =
+        measure ? 0.0 : static_cast<double>(result.compiled().topology->groups.size());
     for (const CompiledService& service : system.services) {
-      found += !service.part_of && (!measure || has(system, service, *measure)) ? 1.0 : 0.0;
+      subjects +=
+          !service.parent && (!measure || has_measure(system, service, *measure)) ? 1.0 : 0.0;
     }
-    if (found == 0.0) {
-      const std::string why = fmt::format(
+    if (subjects == 0.0) {
+      const std::string message = fmt::format(
           "'objectives' bound {}, which it does not have: a workload says how many requests and "
           "writes there are",
           bound.measure);
-      throw BadDesign(why, why);
+      throw InvalidDesign(message, message);
     }
-    checks += found;
+    constraints += subjects;
   }
-  const Questions& questions = result.compiled().campaign.questions;
-  return checks + static_cast<double>(yearly_objectives(questions).size());
+  const MeasureOptions& options = result.compiled().campaign.measure_options;
+  return constraints + static_cast<double>(recovery_objectives(options).size());
 }
 
-double PlanLeader::add_design(std::size_t d, std::string& currency) {
-  Design& design = *states_.emplace_back(std::make_unique<Design>());
-  design.number = d;
-  double checks = 0.0;
+double PlanScheduler::add_design(std::size_t d, std::string& currency) {
+  DesignState& design = *states_.emplace_back(std::make_unique<DesignState>());
+  design.index = d;
+  double constraints = 0.0;
   try {
-    design.result = std::make_unique<DesignResult>(designs_.get(d), question_.runs_at_most);
+    design.result = std::make_unique<DesignResult>(designs_.get(d), settings_.max_runs);
     const CompiledCosts& costs = design.result->compiled().system->costs;
-    if (costs.any() && currency.empty()) currency = costs.currency;
-    if (costs.any() && costs.currency != currency) {
+    if (costs.has_prices() && currency.empty()) currency = costs.currency;
+    if (costs.has_prices() && costs.currency != currency) {
       throw std::invalid_argument(
           fmt::format("design {} ({}) has prices in {}, others in {}; expected one currency", d + 1,
                       designs_.study().label(d), costs.currency, currency));
     }
-    checks = checks_of(*design.result);
-  } catch (const BadDesign& bad) {
+    constraints = count_constraints(*design.result);
+  } catch (const InvalidDesign& error) {
     design.result.reset();
-    design.misses(bad.never_stands() ? "unavailability" : "");
-    design.problem = bad.reason();
-    if (first_problem_.empty()) first_problem_ = bad.what();
+    design.mark_infeasible(error.is_never_available() ? "unavailability" : "");
+    design.invalid_reason = error.reason();
+    if (first_invalid_reason_.empty()) first_invalid_reason_ = error.what();
     return 0.0;
   }
-  design.result->want(screening_blocks_);
+  design.result->request_blocks(screening_blocks_);
   const System& system = *design.result->compiled().system;
   const CompiledCosts& costs = system.costs;
-  costs_vary_ =
-      costs_vary_ || !costs.repairs.empty() || !costs.rents.empty() || has_priced_losses(costs);
-  design.listed_cost = design.sure_cost = sure_cost_per_year(system);
-  for (const auto& [bought, per_s] : costs.purchases) design.listed_cost += per_s * kYear_s;
-  return checks;
+  has_random_costs_ = has_random_costs_ || !costs.repairs.empty() || !costs.accrued_costs.empty() ||
+                      has_priced_losses(costs);
+  design.fully_scaled_cost = design.fixed_cost = fixed_cost_per_year(system);
+  for (const auto& [component, per_s] : costs.purchases)
+    design.fully_scaled_cost += per_s * kYear_s;
+  return constraints;
 }
 
-PlanLeader::PlanLeader(CompiledDesigns& designs, std::function<void(const Progress&)> progress)
-    : designs_(designs), tell_(std::move(progress)), question_(designs.study().plan) {
-  designs_.judge_as_plan();
-  question_.runs_at_most = designs_.runs_at_most();
-  // A run of several years tells as much as several runs.
+PlanScheduler::PlanScheduler(DesignCache& designs,
+                             std::function<void(const PlanProgress&)> on_progress)
+    : designs_(designs), on_progress_(std::move(on_progress)), settings_(designs.study().plan) {
+  designs_.enable_plan_mode();
+  settings_.max_runs = designs_.max_runs();
+  // A run of n years counts as n runs, so longer runs need fewer screening blocks.
   screening_blocks_ = static_cast<std::uint32_t>(
-      std::max(2.0, std::ceil(kScreeningBlocks / designs_.plan_horizon().parts())));
+      std::max(2.0, std::ceil(kScreeningBlocks / designs_.plan_horizon().year_count())));
   std::string currency;
-  double checks = 0.0;
-  double least_sure = 0.0;  // of costs that are sure, and not nothing
+  double constraints = 0.0;
+  double min_fixed_cost = 0.0;  // the smallest positive `fully_scaled_cost`
   for (std::size_t d = 0; d < designs.study().designs.size(); ++d) {
-    checks += add_design(d, currency);
-    const double sure = states_.back()->listed_cost;
-    if (sure > 0 && (least_sure == 0.0 || sure < least_sure)) least_sure = sure;
+    constraints += add_design(d, currency);
+    const double cost = states_.back()->fully_scaled_cost;
+    if (cost > 0 && (min_fixed_cost == 0.0 || cost < min_fixed_cost)) min_fixed_cost = cost;
   }
-  if (std::ranges::none_of(states_, [](const auto& d) { return d->works(); })) {
-    throw std::invalid_argument(states_.size() == 1 ? first_problem_
-                                                    : "no design works: " + first_problem_);
+  if (std::ranges::none_of(states_, [](const auto& d) { return d->is_valid(); })) {
+    throw std::invalid_argument(states_.size() == 1 ? first_invalid_reason_
+                                                    : "no design works: " + first_invalid_reason_);
   }
-  const auto loses_money = [](const auto& d) {
-    return d->works() && has_priced_losses(d->result->compiled().system->costs);
+  const auto prices_losses = [](const auto& d) {
+    return d->is_valid() && has_priced_losses(d->result->compiled().system->costs);
   };
-  // Where losses have a price, the lowest cost is an answer without any objective.
-  if (checks == 0.0 && std::ranges::any_of(states_, loses_money)) checks = 1.0;
-  if (checks == 0.0) {
+  // If losses have a price, the plan can minimise cost without any objective.
+  if (constraints == 0.0 && std::ranges::any_of(states_, prices_losses)) constraints = 1.0;
+  if (constraints == 0.0) {
     throw std::invalid_argument(
         "there is nothing to meet: the study has no 'objectives', and its topology none, "
         "either\nhint: write objectives: {availability: 99.95 %}");
@@ -274,280 +289,314 @@ PlanLeader::PlanLeader(CompiledDesigns& designs, std::function<void(const Progre
         "nothing has a price, so no design is the cheapest\nhint: write cost: {buy: 4000 USD, "
         "run: 90 USD/month} in types, components or parts");
   }
-  if (question_.cost_tolerance_text.find(currency) == std::string::npos &&
-      !question_.cost_tolerance_text.empty()) {
+  if (settings_.cost_tolerance_text.find(currency) == std::string::npos &&
+      !settings_.cost_tolerance_text.empty()) {
     throw std::invalid_argument(fmt::format("'cost_tolerance' is \"{}\", and prices are in {}",
-                                            question_.cost_tolerance_text, currency));
+                                            settings_.cost_tolerance_text, currency));
   }
-  cost_zone_ = question_.cost_tolerance > 0 ? question_.cost_tolerance : 0.01 * least_sure;
-  if (costs_vary_ && cost_zone_ == 0.0) {
+  cost_tolerance_ = settings_.cost_tolerance > 0 ? settings_.cost_tolerance : 0.01 * min_fixed_cost;
+  if (has_random_costs_ && cost_tolerance_ == 0.0) {
     throw std::invalid_argument(
         "no design has a cost that is sure, so there is no telling which differences matter\nhint: "
         "write plan: {cost_tolerance: 100 USD/y}");
   }
-  const double alpha = 1.0 - question_.confidence;
-  const double of_costs = costs_vary_ ? 0.5 * alpha : 0.0;
-  // A quarter for the one look after screening.
-  beta_screening_ = 0.25 * (alpha - of_costs) / checks;
-  beta_feasible_ = 0.75 * (alpha - of_costs) / checks;
-  beta_cheaper_ = of_costs / std::max(1.0, static_cast<double>(states_.size()) - 1.0);
+  const double alpha = 1.0 - settings_.confidence;
+  const double cost_alpha = has_random_costs_ ? 0.5 * alpha : 0.0;
+  // Screening gets a quarter of the error probability for feasibility.
+  screening_error_rate_ = 0.25 * (alpha - cost_alpha) / constraints;
+  feasibility_error_rate_ = 0.75 * (alpha - cost_alpha) / constraints;
+  comparison_error_rate_ = cost_alpha / std::max(1.0, static_cast<double>(states_.size()) - 1.0);
 }
 
-PlanLeader::~PlanLeader() = default;
+PlanScheduler::~PlanScheduler() = default;
 
-std::optional<Assignment> PlanLeader::assign(std::uint32_t at_most) {
-  if (over_) return std::nullopt;
+std::optional<Assignment> PlanScheduler::next_assignment(std::uint32_t max_blocks) {
+  if (is_done_) return std::nullopt;
   for (const auto& design : states_) {
-    if (!design->works()) continue;
-    const auto number = static_cast<std::uint32_t>(design->number);
-    if (const auto assignment = design->result->assign(number, at_most)) return assignment;
+    if (!design->is_valid()) continue;
+    const auto design_index = static_cast<std::uint32_t>(design->index);
+    if (const auto assignment = design->result->next_assignment(design_index, max_blocks))
+      return assignment;
   }
   return std::nullopt;
 }
 
-void PlanLeader::take(std::vector<StoredBlock> blocks) {
-  for (const StoredBlock& block : blocks) states_[block.design]->result->add(block);
-  const bool round_ends = std::ranges::all_of(states_, [](const std::unique_ptr<Design>& design) {
-    return !design->works() || !design->result->waits();
-  });
-  if (!round_ends || over_) return;
-  judge();
-  if (!tell_) return;
-  Progress progress;
-  progress.designs = states_.size();
+void PlanScheduler::add_blocks(std::vector<StoredBlock> blocks) {
+  for (const StoredBlock& block : blocks) states_[block.design]->result->add_block(block);
+  const bool is_round_complete =
+      std::ranges::all_of(states_, [](const std::unique_ptr<DesignState>& design) {
+        return !design->is_valid() || !design->result->has_pending_blocks();
+      });
+  if (!is_round_complete || is_done_) return;
+  evaluate_round();
+  if (!on_progress_) return;
+  PlanProgress progress;
+  progress.total_designs = states_.size();
   for (const auto& design : states_) {
-    progress.runs += design->works() ? design->result->summary().runs : 0;
-    progress.open += design->in_question() ? 1 : 0;
+    progress.runs += design->is_valid() ? design->result->summary().runs : 0;
+    progress.contenders += design->is_contender() ? 1 : 0;
   }
-  tell_(progress);
+  on_progress_(progress);
 }
 
-void PlanLeader::judge() {
+void PlanScheduler::evaluate_round() {
   for (const auto& design : states_) {
-    if (!design->works()) continue;
+    if (!design->is_valid()) continue;
     const System& system = *design->result->compiled().system;
-    design->down = 0.0;
+    design->unavailability = 0.0;
     for (std::size_t s = 0; s < system.services.size(); ++s) {
-      if (system.services[s].part_of) continue;
-      const std::vector<double>& down = design->result->series().of(s, Compared::unavailability);
-      const double sum = walk_of(down, down.size(), 0.0).sum;
-      design->down = std::max(design->down, sum / static_cast<double>(down.size()));
+      if (system.services[s].parent) continue;
+      const std::vector<double>& block_means =
+          design->result->series().preferred_means(s, ComparedMeasure::unavailability);
+      const double sum = compute_partial_sum(block_means, block_means.size(), 0.0).sum;
+      design->unavailability =
+          std::max(design->unavailability, sum / static_cast<double>(block_means.size()));
     }
-    design->cost = design->cost_so_far();
-    design->strict_cost.reset();
-    if (design->verdict == Verdict::open) judge_feasibility(*design);
+    design->cost = design->estimated_cost();
+    design->cached_cost_interval.reset();
+    if (design->verdict == DesignVerdict::undecided) test_feasibility(*design);
   }
-  // Short outages may hide rare long ones: no design puts others out before it is checked.
-  Design* best = nullptr;
+  // Short outages may hide rare long ones, so check the cheapest feasible design for rare causes
+  // before it eliminates other designs.
+  DesignState* best = nullptr;
   for (const auto& design : states_) {
-    if (design->verdict == Verdict::meets && (best == nullptr || design->cost < best->cost))
+    if (design->verdict == DesignVerdict::feasible &&
+        (best == nullptr || design->cost < best->cost))
       best = design.get();
   }
-  if (best != nullptr && (turns_to_branches(*best) || awaits_check(*best))) return;
-  compare_costs();
-  next_round();
+  if (best != nullptr && (switch_to_branches_if_needed(*best) || start_rare_cause_check(*best)))
+    return;
+  eliminate_by_cost();
+  schedule_next_round();
 }
 
-/// Checks the rare causes of a design. If they matter, the design is judged anew by its branches.
-/// Returns true if blocks are to come.
-bool PlanLeader::awaits_check(Design& design) {
+/// Checks a design for rare causes of harm and, if they matter, tests it again on its branches.
+/// Returns true if the caller must wait for the next round.
+bool PlanScheduler::start_rare_cause_check(DesignState& design) {
   DesignResult& result = *design.result;
   if (!samples_rare_events(result.compiled().campaign.sampling) || result.follows_branches())
     return false;
   result.check_rare_causes();
-  if (result.waits()) return true;
+  if (result.has_pending_blocks()) return true;
   if (!result.outcome().branches || !has_rare_harm(result.estimates(Detail::means))) return false;
   result.follow_branches();
-  design.verdict = Verdict::open;
-  // Without new blocks, no round would end that judges it.
-  if (!result.waits()) judge();
+  design.verdict = DesignVerdict::undecided;
+  // No blocks are pending that would trigger the next round, so evaluate it now.
+  if (!result.has_pending_blocks()) evaluate_round();
   return true;
 }
 
-/// A design whose downtime or losses plain runs would hardly ever tell is judged by its branches
-/// from now on. Returns true if blocks are to come.
-bool PlanLeader::turns_to_branches(Design& design) {
+/// Switches a design to rare-event sampling if plain runs would need too long to estimate its
+/// downtime or losses. Returns true if it switched.
+bool PlanScheduler::switch_to_branches_if_needed(DesignState& design) {
   DesignResult& result = *design.result;
   const auto& [topology, system, campaign, warm_up] = result.compiled();
-  if (!samples_rare_events(campaign.sampling) || result.has_begun_check() || design.is_plain_enough)
+  if (!samples_rare_events(campaign.sampling) || result.has_started_rare_check() ||
+      design.plain_runs_suffice)
     return false;
-  const bool losses_count =
-      system->costs.lost_write > 0 || std::ranges::any_of(question_.bounds, [](const Bound& bound) {
-        return is_of_losses(bound.measure);
-      });
-  design.is_plain_enough =
-      !(losses_count && has_rare_losses(*system, result.summary())) &&
-      runs_until_known(*system, campaign, result.summary(), topology.get()) <= kPilotRuns;
-  if (design.is_plain_enough) return false;
+  const bool losses_matter = system->costs.lost_write_cost > 0 ||
+                             std::ranges::any_of(settings_.bounds, [](const MeasureBound& bound) {
+                               return is_loss_measure(bound.measure);
+                             });
+  design.plain_runs_suffice = !(losses_matter && has_rare_losses(*system, result.summary())) &&
+                              runs_for_default_precision(*system, campaign, result.summary(),
+                                                         topology.get()) <= kMaxInitialPlainRuns;
+  if (design.plain_runs_suffice) return false;
   result.follow_branches();
-  design.verdict = Verdict::open;
+  design.verdict = DesignVerdict::undecided;
   return true;
 }
 
-/// Returns whether enough lifetimes are free of violations of the RTO and the RPO. A design with
-/// too few is out. Each look has its part of the error.
-bool PlanLeader::judge_odds(Design& design) const {
+/// Returns true if enough asset lifetimes are free of RTO and RPO violations, and marks the design
+/// infeasible if significantly too few are. Each interim test gets an equal share of the error.
+bool PlanScheduler::test_recovery_objectives(DesignState& design) const {
   const CompiledDesign& compiled = design.result->compiled();
-  const double confidence = 1.0 - 2.0 * beta_feasible_ / kMostLooks;
-  const double required = question_.lifetimes_without_violation;
+  const double confidence = 1.0 - 2.0 * feasibility_error_rate_ / kMaxInterimTests;
+  const double required = settings_.min_violation_free_share;
   bool all_meet = true;
-  for (const YearlyObjective& objective : yearly_objectives(compiled.campaign.questions)) {
-    const Estimate met =
-        lifetimes_without_violation(compiled, design.result->summary(), objective.kind, confidence);
+  for (const RecoveryObjective& objective :
+       recovery_objectives(compiled.campaign.measure_options)) {
+    const Estimate met = estimate_violation_free_share(compiled, design.result->summary(),
+                                                       objective.kind, confidence);
     if (met.high < required) {
-      design.misses(objective.name);
+      design.mark_infeasible(objective.name);
       return false;
     }
-    all_meet = all_meet && met.low >= required - question_.tolerance * (1.0 - required);
+    all_meet = all_meet && met.low >= required - settings_.tolerance * (1.0 - required);
   }
   return all_meet;
 }
 
-/// Feasible if every walk says so, infeasible if one says no. After screening it is the intervals
-/// alone that say so: they part what is far from the bounds at once, where walks take long.
-void PlanLeader::judge_feasibility(Design& design) {
+/// Marks a design feasible if all tests pass, and infeasible if one fails. Screening uses only
+/// confidence intervals, which decide clear cases much sooner than partial sums do.
+void PlanScheduler::test_feasibility(DesignState& design) {
   const CompiledDesign& compiled = design.result->compiled();
-  const bool screening = design.result->blocks() <= screening_blocks_;
-  Intervals strict(*design.result, screening ? beta_screening_ : beta_feasible_);
-  Intervals of_each_look(*design.result, kByIntervals * beta_feasible_ / kMostLooks);
-  const auto side_of = [&](std::size_t s, Compared measure, const Bound& own) {
-    const std::vector<double>& values = design.result->series().of(s, measure);
-    const Walk walk = walk_of(values, values.size(), own.limit);
-    const double edge =
-        screening ? 0.0 : region(walk, own.tolerance, (1.0 - kByIntervals) * beta_feasible_);
-    Side side = walk.sum <= -edge ? Side::below : walk.sum >= edge ? Side::above : Side::open;
-    const bool counts = !screening && runs_that_tell(*design.result, s, measure) >= kFewestRuns;
-    if (side != Side::open && !counts && strict.side(s, measure, own.limit) != side) {
-      side = Side::open;
+  const bool is_screening = design.result->merged_blocks() <= screening_blocks_;
+  IntervalTest stage_test(*design.result,
+                          is_screening ? screening_error_rate_ : feasibility_error_rate_);
+  IntervalTest interim_test(*design.result,
+                            kIntervalErrorShare * feasibility_error_rate_ / kMaxInterimTests);
+  const auto test_bound = [&](std::size_t s, ComparedMeasure measure,
+                              const MeasureBound& service_bound) {
+    const std::vector<double>& values = design.result->series().preferred_means(s, measure);
+    const PartialSum partial = compute_partial_sum(values, values.size(), service_bound.limit);
+    const double half_width =
+        is_screening
+            ? 0.0
+            : continuation_half_width(partial, service_bound.tolerance,
+                                      (1.0 - kIntervalErrorShare) * feasibility_error_rate_);
+    BoundSide side = partial.sum <= -half_width  ? BoundSide::satisfied
+                     : partial.sum >= half_width ? BoundSide::violated
+                                                 : BoundSide::undecided;
+    const bool has_enough_runs =
+        !is_screening && count_effective_runs(*design.result, s, measure) >= kMinNonzeroRuns;
+    if (side != BoundSide::undecided && !has_enough_runs &&
+        stage_test.classify(s, measure, service_bound.limit) != side) {
+      side = BoundSide::undecided;
     }
-    // What is far from the bound need not wait for a walk of rare and large steps.
-    if (side == Side::open && !screening) side = of_each_look.side(s, measure, own.limit);
+    // Rare, large values slow down the partial sum; an interim interval decides clear cases.
+    if (side == BoundSide::undecided && !is_screening)
+      side = interim_test.classify(s, measure, service_bound.limit);
     return side;
   };
-  bool all_meet = judge_odds(design);
-  if (design.verdict == Verdict::misses) return;
-  for (const Bound& bound : question_.bounds) {
-    const std::optional<Compared> measure = by_block(bound.measure);
+  bool all_meet = test_recovery_objectives(design);
+  if (design.verdict == DesignVerdict::infeasible) return;
+  for (const MeasureBound& bound : settings_.bounds) {
+    const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
     if (!measure) {
-      const Side side = (screening ? strict : of_each_look).side(bound);
-      all_meet = all_meet && side == Side::below;
-      if (side == Side::above) return design.misses(bound.measure);
+      const BoundSide side = (is_screening ? stage_test : interim_test).classify(bound);
+      all_meet = all_meet && side == BoundSide::satisfied;
+      if (side == BoundSide::violated) return design.mark_infeasible(bound.measure);
       continue;
     }
     for (std::size_t s = 0; s < compiled.system->services.size(); ++s) {
       const CompiledService& service = compiled.system->services[s];
-      if (service.part_of || !has(*compiled.system, service, *measure)) continue;
-      const Bound& own = bound.of(service.name);
-      const Side side = side_of(s, *measure, own);
-      if (side == Side::above) return design.misses(bound.measure);
-      const std::optional<Bound> of_requests = bound_on_failed_requests(*design.result, s, own);
-      const Side by_requests =
-          of_requests ? side_of(s, Compared::failed_requests_per_year, *of_requests) : Side::below;
-      if (by_requests == Side::above) return design.misses(kMissedByRequests);
-      all_meet = all_meet && side == Side::below && by_requests == Side::below;
+      if (service.parent || !has_measure(*compiled.system, service, *measure)) continue;
+      const MeasureBound& service_bound = bound.for_service(service.name);
+      const BoundSide side = test_bound(s, *measure, service_bound);
+      if (side == BoundSide::violated) return design.mark_infeasible(bound.measure);
+      const std::optional<MeasureBound> request_bound =
+          bound_on_failed_requests(*design.result, s, service_bound);
+      const BoundSide request_side =
+          request_bound ? test_bound(s, ComparedMeasure::failed_requests_per_year, *request_bound)
+                        : BoundSide::satisfied;
+      if (request_side == BoundSide::violated)
+        return design.mark_infeasible(kRequestAvailabilityKey);
+      all_meet = all_meet && side == BoundSide::satisfied && request_side == BoundSide::satisfied;
     }
   }
-  if (all_meet) design.verdict = Verdict::meets;
+  if (all_meet) design.verdict = DesignVerdict::feasible;
 }
 
-/// Whether a may still be cheaper than b, by what their common blocks say. Where too few blocks
-/// have told them apart, bounds must that allow for what was not seen: of each alone while costs by
-/// chance are few; then of the difference, which so many runs have at most (Clopper and Pearson),
-/// each no more than the costs of any run have been.
-bool PlanLeader::may_be_cheaper(Design& a, Design& b) {
-  // Of equals the one that is down less is taken, whatever the order of levels.
-  const auto is_first = [&] { return std::pair(a.down, a.number) < std::pair(b.down, b.number); };
-  if (!costs_vary_) return a.cost != b.cost ? a.cost < b.cost : is_first();
-  const std::size_t blocks = std::min(a.costs().size(), b.costs().size());
-  const double sure = a.sure_cost - b.sure_cost;
+/// Returns false once the common blocks show that `a` is not cheaper than `b`. If few blocks
+/// differ, the test allows for unobserved costs. While few runs have random costs, it compares the
+/// two confidence intervals. Later it bounds the share of differing runs (Clopper-Pearson), and
+/// assumes that each differs by the largest cost of any run so far.
+bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
+  // Break ties by lower downtime, so that the order of the levels does not matter.
+  const auto wins_tie = [&] {
+    return std::pair(a.unavailability, a.index) < std::pair(b.unavailability, b.index);
+  };
+  if (!has_random_costs_) return a.cost != b.cost ? a.cost < b.cost : wins_tie();
+  const std::size_t blocks = std::min(a.random_costs().size(), b.random_costs().size());
+  const double fixed_difference = a.fixed_cost - b.fixed_cost;
   std::vector<double> differences;
-  std::size_t differ = 0;
+  std::size_t differing_blocks = 0;
   for (std::size_t i = 0; i < blocks; ++i) {
-    const double by_chance = a.costs()[i] - b.costs()[i];
-    differ += by_chance != 0.0 ? 1 : 0;
-    differences.push_back(sure + by_chance);
+    const double random_difference = a.random_costs()[i] - b.random_costs()[i];
+    differing_blocks += random_difference != 0.0 ? 1 : 0;
+    differences.push_back(fixed_difference + random_difference);
   }
-  const Walk walk = walk_of(differences, blocks, 0.0);
-  const auto by_sign = [&] { return walk.sum < 0.0 || (walk.sum == 0.0 && is_first()); };
-  if (differ < kFewestWithCosts) {
-    const auto seen = [](const Design& design) {
-      return runs_that_earned(design.result->summary(), 0, Compared::cost_per_year);
+  const PartialSum partial = compute_partial_sum(differences, blocks, 0.0);
+  const auto is_cheaper_by_sign = [&] {
+    return partial.sum < 0.0 || (partial.sum == 0.0 && wins_tie());
+  };
+  if (differing_blocks < kMinDifferingBlocks) {
+    const auto nonzero_runs = [](const DesignState& design) {
+      return count_nonzero_runs(design.result->summary(), 0, ComparedMeasure::cost_per_year);
     };
-    if (std::min(seen(a), seen(b)) < kFewestRuns) return strict_cost(a).low < strict_cost(b).high;
-    double largest = 0.0;
-    for (const Design* design : {&a, &b}) {
+    if (std::min(nonzero_runs(a), nonzero_runs(b)) < kMinNonzeroRuns)
+      return cost_interval(a).low < cost_interval(b).high;
+    double max_run_cost = 0.0;
+    for (const DesignState* design : {&a, &b}) {
       const RunsSummary& summary = design->result->summary();
       const double years = summary.observed_s / kYear_s / static_cast<double>(summary.runs);
-      largest = std::max(largest, summary.costs.all.largest_x / years);
+      max_run_cost = std::max(max_run_cost, summary.costs.total.max_x / years);
     }
-    // Runs are independent: what share of them may differ, if that share of the blocks does.
-    const double of_blocks =
-        share(static_cast<double>(differ), walk.count, 1.0 - 2.0 * beta_cheaper_).high;
-    const double unseen = -std::expm1(std::log1p(-of_blocks) / kRunsPerBlock) * largest;
-    const double mean = walk.sum / walk.count;
-    return unseen < cost_zone_ ? by_sign() : mean < unseen;
+    // Runs are independent, so P(a run differs) = 1 - (1 - P(a block differs))^(1/kRunsPerBlock).
+    const double max_differing_share =
+        estimate_proportion(static_cast<double>(differing_blocks), partial.count,
+                            1.0 - 2.0 * comparison_error_rate_)
+            .high;
+    const double unobserved_cost =
+        -std::expm1(std::log1p(-max_differing_share) / kRunsPerBlock) * max_run_cost;
+    const double mean = partial.sum / partial.count;
+    return unobserved_cost < cost_tolerance_ ? is_cheaper_by_sign() : mean < unobserved_cost;
   }
-  // Costs that are far apart need not wait for a walk within a narrow region.
-  if (differ >= kFewestRuns) {
-    const double reach =
-        t_quantile_upper(1.0 - 2.0 * kByIntervals * beta_cheaper_ / kMostLooks, walk.count - 1.0);
-    if (walk.sum >= reach * std::sqrt(walk.variance * walk.count)) return false;
+  // A t-test decides large cost differences sooner than the sequential test does.
+  if (differing_blocks >= kMinNonzeroRuns) {
+    const double critical_value = t_critical_value(
+        1.0 - 2.0 * kIntervalErrorShare * comparison_error_rate_ / kMaxInterimTests,
+        partial.count - 1.0);
+    if (partial.sum >= critical_value * std::sqrt(partial.variance * partial.count)) return false;
   }
-  const double edge = region(walk, cost_zone_, (1.0 - kByIntervals) * beta_cheaper_);
-  // At the end of the region its sign decides.
-  if (edge == 0.0 && walk.sum == 0.0) return is_first();
-  return walk.sum < edge;
+  const double half_width = continuation_half_width(
+      partial, cost_tolerance_, (1.0 - kIntervalErrorShare) * comparison_error_rate_);
+  // Once the continuation region has closed, the sign of the partial sum decides.
+  if (half_width == 0.0 && partial.sum == 0.0) return wins_tie();
+  return partial.sum < half_width;
 }
 
-/// How much more a costs than b in a year, over the blocks that both have: those of one alone may
-/// have had a dear fault that the other was not asked for.
-double PlanLeader::dearer_by(const Design& a, const Design& b) const {
-  // Branches see rare damage that plain runs lack: against plain runs it would seem a saving.
-  const bool are_alike = a.result->series().has_branches() == b.result->series().has_branches();
-  const auto costs_of = [&](const Design& design) -> const std::vector<double>& {
-    return are_alike ? design.costs() : design.result->series().plain(0, Compared::cost_per_year);
+/// Returns the yearly cost of `a` minus that of `b`, over their common blocks only. A block that
+/// only one design has simulated may contain an expensive failure that would hit both.
+double PlanScheduler::yearly_cost_difference(const DesignState& a, const DesignState& b) const {
+  // Branches include rare losses that plain runs miss, so compare only blocks of the same kind.
+  const bool same_sampling = a.result->series().has_branches() == b.result->series().has_branches();
+  const auto costs_of = [&](const DesignState& design) -> const std::vector<double>& {
+    return same_sampling ? design.random_costs()
+                         : design.result->series().plain_means(0, ComparedMeasure::cost_per_year);
   };
   const std::size_t blocks = std::min(costs_of(a).size(), costs_of(b).size());
-  if (!costs_vary_ || blocks == 0) return a.cost - b.cost;
-  double by_chance = 0.0;
-  for (std::size_t i = 0; i < blocks; ++i) by_chance += costs_of(a)[i] - costs_of(b)[i];
-  return a.sure_cost - b.sure_cost + by_chance / static_cast<double>(blocks);
+  if (!has_random_costs_ || blocks == 0) return a.cost - b.cost;
+  double random_difference = 0.0;
+  for (std::size_t i = 0; i < blocks; ++i) random_difference += costs_of(a)[i] - costs_of(b)[i];
+  return a.fixed_cost - b.fixed_cost + random_difference / static_cast<double>(blocks);
 }
 
-const Estimate& PlanLeader::strict_cost(Design& design) const {
-  if (!design.strict_cost) {
+const Estimate& PlanScheduler::cost_interval(DesignState& design) const {
+  if (!design.cached_cost_interval) {
     const CompiledDesign& compiled = design.result->compiled();
-    Campaign strict = compiled.campaign;
-    strict.confidence = 1.0 - 2.0 * beta_cheaper_;
+    Campaign adjusted = compiled.campaign;
+    adjusted.confidence = 1.0 - 2.0 * comparison_error_rate_;
     const auto costs =
-        estimate(*compiled.system, strict, design.result->outcome(), Detail::means).costs;
-    design.strict_cost = costs ? costs->all : Estimate{0.0, 0.0, 0.0};
+        estimate(*compiled.system, adjusted, design.result->outcome(), Detail::means).costs;
+    design.cached_cost_interval = costs ? costs->total : Estimate{0.0, 0.0, 0.0};
   }
-  return *design.strict_cost;
+  return *design.cached_cost_interval;
 }
 
-void PlanLeader::compare_costs() {
+void PlanScheduler::eliminate_by_cost() {
   for (const auto& a : states_) {
-    if (!a->in_question()) continue;
+    if (!a->is_contender()) continue;
     for (const auto& b : states_) {
-      if (a == b || b->verdict != Verdict::meets || may_be_cheaper(*a, *b)) continue;
-      a->verdict = Verdict::costs_more;
+      if (a == b || b->verdict != DesignVerdict::feasible || may_be_cheaper(*a, *b)) continue;
+      a->verdict = DesignVerdict::costs_more;
       break;
     }
   }
 }
 
-/// Who goes on: the one that seems cheapest, if it is not decided; then those whose costs are not
-/// told from its. One that may have no more runs and is not decided is passed over; then the answer
-/// is not sure.
-void PlanLeader::next_round() {
-  Design* cheapest = nullptr;
-  std::vector<Design*> others;
-  std::vector<Design*> passed_over;
+/// Requests more blocks for the cheapest contender while it is undecided, then for the designs that
+/// may still be cheaper. Skips undecided designs at the run limit, which makes the result
+/// inconclusive. Ends the plan if there is nothing to request.
+void PlanScheduler::schedule_next_round() {
+  DesignState* cheapest = nullptr;
+  std::vector<DesignState*> others;
+  std::vector<DesignState*> at_run_limit;
   for (const auto& design : states_) {
-    if (!design->in_question()) continue;
-    if (design->verdict == Verdict::open && !design->may_go_on()) {
-      passed_over.push_back(design.get());
+    if (!design->is_contender()) continue;
+    if (design->verdict == DesignVerdict::undecided && !design->is_below_run_limit()) {
+      at_run_limit.push_back(design.get());
     } else if (cheapest == nullptr || design->cost < cheapest->cost) {
       if (cheapest != nullptr) others.push_back(cheapest);
       cheapest = design.get();
@@ -555,77 +604,85 @@ void PlanLeader::next_round() {
       others.push_back(design.get());
     }
   }
-  const auto go_on = [&](Design& design, std::uint32_t upto) {
-    if (!turns_to_branches(design)) design.result->want(upto);
-    return design.result->waits();
+  const auto request_more = [&](DesignState& design, std::uint32_t total_blocks) {
+    if (!switch_to_branches_if_needed(design)) design.result->request_blocks(total_blocks);
+    return design.result->has_pending_blocks();
   };
-  const auto further = [](const Design& design) {
-    return static_cast<std::uint32_t>(next_look(design.result->blocks()));
+  const auto next_block_count = [](const DesignState& design) {
+    return static_cast<std::uint32_t>(next_precision_check(design.result->merged_blocks()));
   };
-  bool any = false;
-  if (cheapest != nullptr && cheapest->verdict == Verdict::open) {
-    any = go_on(*cheapest, further(*cheapest));
+  bool has_work = false;
+  if (cheapest != nullptr && cheapest->verdict == DesignVerdict::undecided) {
+    has_work = request_more(*cheapest, next_block_count(*cheapest));
   } else if (cheapest != nullptr) {
-    // It meets the objectives; others may be cheaper yet. Those behind catch up first, so that
-    // there are common blocks to compare.
-    for (Design* design : others) {
-      if (design->result->blocks() < cheapest->result->blocks()) {
-        any = go_on(*design, cheapest->result->blocks()) || any;
+    // The cheapest design is feasible, but others may still be cheaper. Designs with fewer blocks
+    // catch up first, so that there are common blocks to compare.
+    for (DesignState* design : others) {
+      if (design->result->merged_blocks() < cheapest->result->merged_blocks()) {
+        has_work = request_more(*design, cheapest->result->merged_blocks()) || has_work;
       } else {
-        any = go_on(*cheapest, further(*cheapest)) || any;
-        any = go_on(*design, further(*design)) || any;
+        has_work = request_more(*cheapest, next_block_count(*cheapest)) || has_work;
+        has_work = request_more(*design, next_block_count(*design)) || has_work;
       }
     }
   }
-  if (!any && cheapest != nullptr && has_few_branches(*cheapest->result)) {
-    any = go_on(*cheapest, further(*cheapest));
+  if (!has_work && cheapest != nullptr && needs_more_branches(*cheapest->result)) {
+    has_work = request_more(*cheapest, next_block_count(*cheapest));
   }
-  if (any) return;
-  over_ = true;
-  gave_out_ = !passed_over.empty() || !others.empty();
-  chosen_ = cheapest != nullptr ? cheapest->number : best_guess();
+  if (has_work) return;
+  is_done_ = true;
+  hit_run_limit_ = !at_run_limit.empty() || !others.empty();
+  chosen_ = cheapest != nullptr ? cheapest->index : best_guess();
 }
 
-/// The cheapest that seems to meet the objectives, where none is known to.
-std::optional<std::size_t> PlanLeader::best_guess() const {
-  const auto order = [](const Design& d) { return std::tuple(d.cost_so_far(), d.down, d.number); };
-  const Design* best = nullptr;
+/// Returns the cheapest contender whose point estimates meet the objectives, or nullopt.
+std::optional<std::size_t> PlanScheduler::best_guess() const {
+  const auto sort_key = [](const DesignState& d) {
+    return std::tuple(d.estimated_cost(), d.unavailability, d.index);
+  };
+  const DesignState* best = nullptr;
   for (const auto& design : states_) {
-    if (!design->in_question() || design->result->blocks() == 0) continue;
+    if (!design->is_contender() || design->result->merged_blocks() == 0) continue;
     const CompiledDesign& compiled = design->result->compiled();
-    bool seems = true;
-    for (const YearlyObjective& objective : yearly_objectives(compiled.campaign.questions)) {
-      seems = seems && lifetimes_without_violation(compiled, design->result->summary(),
-                                                   objective.kind, question_.confidence)
-                               .value >= question_.lifetimes_without_violation;
+    bool seems_feasible = true;
+    for (const RecoveryObjective& objective :
+         recovery_objectives(compiled.campaign.measure_options)) {
+      seems_feasible =
+          seems_feasible && estimate_violation_free_share(compiled, design->result->summary(),
+                                                          objective.kind, settings_.confidence)
+                                    .value >= settings_.min_violation_free_share;
     }
-    for (const Bound& bound : question_.bounds) {
-      const std::optional<Compared> measure = by_block(bound.measure);
+    for (const MeasureBound& bound : settings_.bounds) {
+      const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
       if (!measure) {
-        for (const auto& [own, e] :
-             estimates_under(bound, design->result->estimates(Detail::means))) {
-          const bool keeps =
-              !e || (bound.at_least ? e->value >= own->limit : e->value <= own->limit);
-          seems = seems && keeps;
+        for (const auto& [service_bound, e] :
+             estimates_for_bound(bound, design->result->estimates(Detail::means))) {
+          const bool is_within_limit = !e || (bound.is_minimum ? e->value >= service_bound->limit
+                                                               : e->value <= service_bound->limit);
+          seems_feasible = seems_feasible && is_within_limit;
         }
         continue;
       }
       const auto& services = compiled.system->services;
       for (std::size_t s = 0; s < services.size(); ++s) {
-        if (services[s].part_of || !has(*compiled.system, services[s], *measure)) continue;
-        const std::vector<double>& values = design->result->series().of(s, *measure);
-        seems =
-            seems && walk_of(values, values.size(), bound.of(services[s].name).limit).sum <= 0.0;
+        if (services[s].parent || !has_measure(*compiled.system, services[s], *measure)) continue;
+        const std::vector<double>& values = design->result->series().preferred_means(s, *measure);
+        seems_feasible =
+            seems_feasible &&
+            compute_partial_sum(values, values.size(), bound.for_service(services[s].name).limit)
+                    .sum <= 0.0;
       }
     }
-    if (seems && (best == nullptr || order(*design) < order(*best))) best = design.get();
+    if (seems_feasible && (best == nullptr || sort_key(*design) < sort_key(*best)))
+      best = design.get();
   }
-  return best == nullptr ? std::nullopt : std::optional(best->number);
+  return best == nullptr ? std::nullopt : std::optional(best->index);
 }
 
-double PlanLeader::variance_of_a_run(std::size_t design) const {
-  const auto& values = states_[design]->result->series().of(0, Compared::unavailability);
-  return walk_of(values, values.size(), 0.0).variance * kRunsPerBlock;
+double PlanScheduler::unavailability_variance(std::size_t design) const {
+  const auto& values =
+      states_[design]->result->series().preferred_means(0, ComparedMeasure::unavailability);
+  return compute_partial_sum(values, values.size(), 0.0).variance * kRunsPerBlock;
 }
 
 }  // namespace nines

@@ -5,75 +5,79 @@
 
 namespace nines {
 
-std::optional<Compared> by_block(const std::string& name) {
-  for (std::size_t m = 0; m < kComparedMeasures; ++m) {
-    if (name == name_of(static_cast<Compared>(m))) return static_cast<Compared>(m);
+std::optional<ComparedMeasure> find_block_measure(const std::string& name) {
+  for (std::size_t m = 0; m < kComparedMeasureCount; ++m) {
+    if (name == name_of(static_cast<ComparedMeasure>(m))) return static_cast<ComparedMeasure>(m);
   }
   return std::nullopt;
 }
 
-bool has(const System& system, const CompiledService& service, Compared measure) {
+bool has_measure(const System& system, const CompiledService& service, ComparedMeasure measure) {
   switch (measure) {
-    case Compared::failed_requests_per_year:
-      return service.with_load;
-    case Compared::lost_writes_per_year:
+    case ComparedMeasure::failed_requests_per_year:
+      return service.has_load;
+    case ComparedMeasure::lost_writes_per_year:
       return std::ranges::any_of(system.groups, [](const CompiledGroup& group) {
-        return group.copies && group.copies->counted();
+        return group.replication && group.replication->has_workload();
       });
     default:
       return true;
   }
 }
 
-std::vector<YearlyObjective> yearly_objectives(const Questions& questions) {
-  std::vector<YearlyObjective> all;
-  std::optional<double> rto_s = questions.rto_s;  // it is told; each service is judged by its own
-  for (const auto& [service, own] : questions.own) rto_s = rto_s ? rto_s : own.rto_s;
-  if (rto_s) all.push_back({"rto_s", Objective::rto, *rto_s});
-  if (questions.rpo_writes) {
-    all.push_back({"rpo_writes", Objective::rpo_writes, *questions.rpo_writes});
+std::vector<RecoveryObjective> recovery_objectives(const MeasureOptions& options) {
+  std::vector<RecoveryObjective> objectives;
+  // for display only; each service is tested on its own RTO
+  std::optional<double> rto_s = options.rto_s;
+  for (const auto& [service, overrides] : options.service_objectives)
+    rto_s = rto_s ? rto_s : overrides.rto_s;
+  if (rto_s) objectives.push_back({"rto_s", Objective::rto, *rto_s});
+  if (options.rpo_writes) {
+    objectives.push_back({"rpo_writes", Objective::rpo_writes, *options.rpo_writes});
   }
-  if (questions.rpo_s) all.push_back({"rpo_s", Objective::rpo_s, *questions.rpo_s});
-  return all;
+  if (options.rpo_s) objectives.push_back({"rpo_s", Objective::rpo_s, *options.rpo_s});
+  return objectives;
 }
 
-Estimate lifetimes_without_violation(const CompiledDesign& design, const RunsSummary& summary,
-                                     Objective objective, double confidence) {
+Estimate estimate_violation_free_share(const CompiledDesign& design, const RunsSummary& summary,
+                                       Objective objective, double confidence) {
   const std::uint64_t violated = objective == Objective::rto          ? summary.missed_rto
                                  : objective == Objective::rpo_writes ? summary.missed_rpo_writes
                                                                       : summary.missed_rpo_s;
   const Topology& topology = *design.topology;
-  // A run of one experiment is no span of time.
-  const bool is_experiment = std::ranges::any_of(topology.experiments, &TopologyWork::is_asked);
+  // A run of an experiment is a single trial, so it is not scaled to the lifetime.
+  const bool is_experiment = std::ranges::any_of(topology.experiments, &PlannedWork::is_selected);
   const double runs_per_lifetime =
-      is_experiment ? 1.0 : topology.costs.lifetime_s / design.campaign.horizon_s;
-  return map_rising(share(static_cast<double>(summary.runs - violated),
-                          static_cast<double>(summary.runs), confidence),
-                    [&](double p) { return std::pow(p, runs_per_lifetime); });
+      is_experiment ? 1.0 : topology.costs.asset_lifetime_s / design.campaign.horizon_s;
+  return map_increasing(estimate_proportion(static_cast<double>(summary.runs - violated),
+                                            static_cast<double>(summary.runs), confidence),
+                        [&](double p) { return std::pow(p, runs_per_lifetime); });
 }
 
-std::optional<Bound> bound_on_failed_requests(const DesignResult& design, std::size_t service,
-                                              const Bound& bound) {
-  const Outcome& outcome = design.outcome();
-  const ServiceSummary& seen = outcome.summary.services[service];
+std::optional<MeasureBound> bound_on_failed_requests(const DesignResult& design,
+                                                     std::size_t service,
+                                                     const MeasureBound& bound) {
+  const CampaignOutcome& outcome = design.outcome();
+  const ServiceSummary& summary = outcome.summary.services[service];
   const bool fails_while_up =
-      seen.degraded.x > 0 ||
-      (design.series().has_branches() && outcome.branches->services[service].degraded.x > 0);
+      summary.degraded_time.x > 0 ||
+      (design.series().has_branches() && outcome.branches->services[service].degraded_time.x > 0);
   if (bound.measure != "unavailability" || !fails_while_up ||
       !design.compiled().system->services[service].counts_failed_requests)
     return std::nullopt;
-  const double offered_per_year = seen.offered * kYear_s / outcome.summary.observed_s;
-  return Bound{kMissedByRequests, bound.limit * offered_per_year,
-               bound.tolerance * offered_per_year};
+  const double offered_per_year = summary.offered_requests * kYear_s / outcome.summary.observed_s;
+  return MeasureBound{kRequestAvailabilityKey, bound.limit * offered_per_year,
+                      bound.tolerance * offered_per_year};
 }
 
-double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective) {
-  const FigureSums& figures = summary.services.front().figures;
-  const auto missed = figures.find(kMissedParts);
-  if (missed == figures.end()) return 0.0;
+double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
+                            Objective objective) {
+  const KeyedSums& keyed_sums = summary.services.front().keyed_sums;
+  const auto missed = keyed_sums.find(kViolatedPeriods);
+  if (missed == keyed_sums.end()) return 0.0;
   const auto sums = missed->second.find(static_cast<std::uint32_t>(objective));
   if (sums == missed->second.end()) return 0.0;
-  return sums->second.x * campaign.questions.part_s / campaign.horizon_s;
+  return sums->second.x * campaign.measure_options.period_s / campaign.horizon_s;
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// A design as a plan follows it, and how its objectives are counted.
+// The state that a plan keeps for each design, and helpers that evaluate its objectives.
 #pragma once
 
 #include <array>
@@ -8,73 +8,77 @@
 #include <vector>
 
 #include "studies/plan/plan.hpp"
-#include "studies/plan/walk.hpp"
+#include "studies/plan/sequential_test.hpp"
 
 namespace nines {
 
-struct PlanLeader::Design {
-  std::size_t number = 0;
-  std::unique_ptr<DesignResult> result;  ///< none: it does not work
-  std::string problem;                   ///< why it does not; empty: it does
-  Verdict verdict = Verdict::open;
-  double sure_cost = 0.0;               ///< a year, whatever befalls it
-  double listed_cost = 0.0;             ///< that, and the purchase of all members that may come
-  double cost = 0.0;                    ///< when it was judged last: see cost_so_far
-  std::optional<Estimate> strict_cost;  ///< at the confidence of one comparison
-  double down = 0.0;                    ///< of the time, its worst service
-  std::string missed;                   ///< the objective that decided
-  bool is_plain_enough = false;         ///< plain runs will soon know its downtime and losses
+struct PlanScheduler::DesignState {
+  std::size_t index = 0;
+  std::unique_ptr<DesignResult> result;  ///< null if the design is invalid
+  std::string invalid_reason;            ///< empty if the design is valid
+  DesignVerdict verdict = DesignVerdict::undecided;
+  double fixed_cost = 0.0;         ///< the yearly cost that is not random
+  double fully_scaled_cost = 0.0;  ///< `fixed_cost` plus all members that scaling may buy
+  double cost = 0.0;               ///< `estimated_cost()` at the last round
+  std::optional<Estimate> cached_cost_interval;  ///< at the confidence level of one comparison
+  double unavailability = 0.0;      ///< the worst service's mean over the blocks so far
+  std::string missed_objective;     ///< key of the objective that made the design infeasible
+  bool plain_runs_suffice = false;  ///< the design needs no rare-event sampling
 
-  bool works() const { return result != nullptr; }
-  void misses(const std::string& measure) { verdict = Verdict::misses, missed = measure; }
-  bool in_question() const { return verdict == Verdict::open || verdict == Verdict::meets; }
-  bool may_go_on() const { return result->blocks() < result->blocks_at_most(); }
-  /// What chance adds, by block. Of the topology: the same with every service.
-  const std::vector<double>& costs() const {
-    return result->series().of(0, Compared::cost_per_year);
+  bool is_valid() const { return result != nullptr; }
+  void mark_infeasible(const std::string& measure) {
+    verdict = DesignVerdict::infeasible, missed_objective = measure;
   }
-  /// A year, with what its blocks add on average.
-  double cost_so_far() const {
-    const std::vector<double>& by_chance = costs();
-    const auto blocks = static_cast<double>(std::max<std::size_t>(1, by_chance.size()));
-    return sure_cost + walk_of(by_chance, by_chance.size(), 0.0).sum / blocks;
+  bool is_contender() const {
+    return verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible;
+  }
+  bool is_below_run_limit() const { return result->merged_blocks() < result->max_blocks(); }
+  /// Returns the random part of the yearly cost, by block. All services have the same series.
+  const std::vector<double>& random_costs() const {
+    return result->series().preferred_means(0, ComparedMeasure::cost_per_year);
+  }
+  /// Returns the yearly fixed cost plus the mean random cost of the blocks so far.
+  double estimated_cost() const {
+    const std::vector<double>& block_costs = random_costs();
+    const auto blocks = static_cast<double>(std::max<std::size_t>(1, block_costs.size()));
+    return fixed_cost + compute_partial_sum(block_costs, block_costs.size(), 0.0).sum / blocks;
   }
 };
 
-/// A measure that is known block by block; none: only its interval is.
-std::optional<Compared> by_block(const std::string& name);
+/// Returns the measure called `name` if its values are recorded for each block, else nullopt.
+std::optional<ComparedMeasure> find_block_measure(const std::string& name);
 
-/// Whether a service of a design has a measure at all.
-bool has(const System& system, const CompiledService& service, Compared measure);
+bool has_measure(const System& system, const CompiledService& service, ComparedMeasure measure);
 
-/// An objective of single outages or losses.
-struct YearlyObjective {
-  const char* name = "";  ///< "rto_s"
+/// An RTO or RPO: a limit on each single outage or loss, not on a mean.
+struct RecoveryObjective {
+  const char* name = "";  ///< "rto_s", "rpo_writes" or "rpo_s"
   Objective kind{};
   double limit = 0.0;
 };
-std::vector<YearlyObjective> yearly_objectives(const Questions& questions);
+std::vector<RecoveryObjective> recovery_objectives(const MeasureOptions& options);
 
-/// Returns the probability that a lifetime of the purchase has no violation of an RTO or RPO. Runs
-/// of another length are scaled to the lifetime as if their violations were independent.
-Estimate lifetimes_without_violation(const CompiledDesign& design, const RunsSummary& summary,
-                                     Objective objective, double confidence);
+/// Returns the probability that the asset lifetime passes with no violation of an RTO or RPO. Runs
+/// of another length are scaled to the lifetime, assuming that violations are independent.
+Estimate estimate_violation_free_share(const CompiledDesign& design, const RunsSummary& summary,
+                                       Objective objective, double confidence);
 
-/// Returns the bound on the failed requests of a service that follows from its bound on
-/// unavailability. None: failed requests do not count, or none has failed while the service was up.
-std::optional<Bound> bound_on_failed_requests(const DesignResult& design, std::size_t service,
-                                              const Bound& bound);
-/// The name under which a design misses that bound.
-inline constexpr const char* kMissedByRequests = "request_availability";
+/// Converts a service's bound on unavailability into a bound on its failed requests per year.
+/// Returns nullopt if failed requests do not count, or if none failed while the service was up.
+std::optional<MeasureBound> bound_on_failed_requests(const DesignResult& design,
+                                                     std::size_t service,
+                                                     const MeasureBound& bound);
+/// The objective to report when a design exceeds `bound_on_failed_requests`.
+inline constexpr const char* kRequestAvailabilityKey = "request_availability";
 
-/// In how many of the runs of a design an objective was missed. A run of several years counts with
-/// its share of them.
-double runs_that_missed(const Campaign& campaign, const RunsSummary& summary, Objective objective);
+/// Returns how many runs violated `objective`. A multi-year run counts by its share of bad years.
+double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
+                            Objective objective);
 
-/// What runs say of each objective: the bounds in the order of the study, then rto and rpo.
-std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,
-                                               const CompiledDesign& design,
-                                               const RunsSummary& summary,
-                                               const Estimates& estimates);
+/// Returns a design's result for each objective: the study's bounds in order, then RTO and RPO.
+std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
+                                                 const CompiledDesign& design,
+                                                 const RunsSummary& summary,
+                                                 const Estimates& estimates);
 
 }  // namespace nines

@@ -1,193 +1,207 @@
-// What a plan says at any time: of each design its figures, and why it is not the answer.
+// Builds the result of a plan, finished or not: each design's estimates and its verdict.
 #include <algorithm>
 
 #include "studies/estimate/undersampled.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/study/bounds.hpp"
-#include "studies/uncertainty/other_inputs.hpp"
+#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
 
-/// The mean that is furthest beyond its limit, or nearest to it. Of the services alone where blocks
-/// tell the measure, as its bound is.
-JudgedObjective worst_of(const Bound& bound, const System& system, const Estimates& estimates) {
-  const std::optional<Compared> measure = by_block(bound.measure);
-  std::vector<BoundEstimate> all =
-      measure ? std::vector<BoundEstimate>{} : estimates_under(bound, estimates);
+/// Returns the mean that is furthest beyond its limit or, if all comply, closest to it. For a
+/// measure with per-block values only top-level services count, as in the feasibility test.
+ObjectiveResult worst_result(const MeasureBound& bound, const System& system,
+                             const Estimates& estimates) {
+  const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
+  std::vector<BoundEstimate> bound_estimates =
+      measure ? std::vector<BoundEstimate>{} : estimates_for_bound(bound, estimates);
   for (std::size_t s = 0; measure && s < system.services.size(); ++s) {
-    if (system.services[s].part_of || !has(system, system.services[s], *measure)) continue;
-    all.push_back({&bound.of(system.services[s].name), estimate_of(estimates, s, *measure)});
+    if (system.services[s].parent || !has_measure(system, system.services[s], *measure)) continue;
+    bound_estimates.push_back(
+        {&bound.for_service(system.services[s].name), compared_estimate(estimates, s, *measure)});
   }
-  JudgedObjective worst{bound.measure, bound.limit, bound.at_least, {}, {}};
-  for (const auto& [own, e] : all) {
+  ObjectiveResult worst{bound.measure, bound.limit, bound.is_minimum, {}, {}};
+  for (const auto& [service_bound, e] : bound_estimates) {
     if (!e) continue;
-    const double more =
-        worst.mean ? (e->value - worst.mean->value) - (own->limit - worst.limit) : 0.0;
-    if (worst.mean && (bound.at_least ? more >= 0 : more <= 0)) continue;
+    const double extra_excess =
+        worst.mean ? (e->value - worst.mean->value) - (service_bound->limit - worst.limit) : 0.0;
+    if (worst.mean && (bound.is_minimum ? extra_excess >= 0 : extra_excess <= 0)) continue;
     worst.mean = e;
-    worst.limit = own->limit;
+    worst.limit = service_bound->limit;
   }
   return worst;
 }
 
-bool is_of_availability(const Bound& bound) {
+bool is_availability_bound(const MeasureBound& bound) {
   return bound.measure == "unavailability" || bound.measure == kAvailabilityInServiceHours.key;
 }
 
-/// Of the service that is down most: whether that is overload, and what it takes.
-std::optional<TooSmall> too_small(const CompiledDesign& design, const Estimates& estimates) {
+/// Returns the cause of overload if overload makes up most of the worst service's downtime.
+std::optional<OverloadCause> find_overload_cause(const CompiledDesign& design,
+                                                 const Estimates& estimates) {
   const ServiceEstimates* worst = nullptr;
   for (const ServiceEstimates& s : estimates.services) {
-    const bool worse =
-        !s.part_of && (worst == nullptr || s.unavailability.value > worst->unavailability.value);
-    if (worse) worst = &s;
+    const bool is_worse =
+        !s.parent && (worst == nullptr || s.unavailability.value > worst->unavailability.value);
+    if (is_worse) worst = &s;
   }
   if (worst == nullptr || !worst->saturated_per_year_s ||
       worst->saturated_per_year_s->value <= 0.5 * worst->downtime_per_year_s.value) {
     return std::nullopt;
   }
-  std::map<std::size_t, double> by_number;  // how much of the downtime so many components make
-  for (const BlameShare& share : worst->by_set) {
-    by_number[share.names.front() == kLoadAlone ? 0 : share.names.size()] += share.share.value;
+  std::map<std::size_t, double> share_by_set_size;  // share of the downtime, by cut-set size
+  for (const CauseShare& share : worst->downtime_by_cut_set) {
+    share_by_set_size[share.names.front() == kLoadOnlyLabel ? 0 : share.names.size()] +=
+        share.share.value;
   }
-  const auto most = std::ranges::max_element(
-      by_number, [](const auto& a, const auto& b) { return a.second < b.second; });
-  TooSmall why;
-  if (most != by_number.end()) why.once_down = most->first;
-  if (why.once_down > 0) return why;
-  why.bottleneck = bottleneck_of(*design.topology, design.campaign.horizon_s);
-  if (why.bottleneck && why.bottleneck->load_per_s < why.bottleneck->capacity_per_s) {
-    why.bottleneck.reset();
+  const auto largest = std::ranges::max_element(
+      share_by_set_size, [](const auto& a, const auto& b) { return a.second < b.second; });
+  OverloadCause cause;
+  if (largest != share_by_set_size.end()) cause.components_down = largest->first;
+  if (cause.components_down > 0) return cause;
+  cause.bottleneck = find_bottleneck(*design.topology, design.campaign.horizon_s);
+  if (cause.bottleneck && cause.bottleneck->load_per_s < cause.bottleneck->capacity_per_s) {
+    cause.bottleneck.reset();
   }
-  return why;
+  return cause;
 }
 
-/// A design without any downtime in its runs counts as equal to a design whose downtime only
-/// rare-event sampling could see.
-double down_beside(const PlannedDesign& design, const PlannedDesign& other) {
-  const auto& ours = design.estimates.services;
-  const auto& theirs = other.estimates.services;
-  const bool by_branches =
-      std::ranges::any_of(theirs, [](const auto& s) { return s.runs_with_copies > 0; });
-  const bool too_rare = other.unavailability < 0.1 * ours.front().unavailability.high;
-  return design.unavailability == 0 && by_branches && too_rare ? other.unavailability
-                                                               : design.unavailability;
+/// Returns the unavailability of `design` for a comparison with `other`. No observed downtime ties
+/// with a downtime so small that only rare-event sampling could observe it.
+double comparable_unavailability(const DesignAssessment& design, const DesignAssessment& other) {
+  const auto& design_services = design.estimates.services;
+  const auto& other_services = other.estimates.services;
+  const bool other_uses_branches =
+      std::ranges::any_of(other_services, [](const auto& s) { return s.runs_with_branches > 0; });
+  const bool too_rare = other.unavailability < 0.1 * design_services.front().unavailability.high;
+  return design.unavailability == 0 && other_uses_branches && too_rare ? other.unavailability
+                                                                       : design.unavailability;
 }
 
-/// Whether the warnings of a design leave it open that it misses a bound.
-bool is_in_doubt(const PlanQuestion& question, const Estimates& estimates) {
-  const auto may_exceed = [](const Estimate& e, double doubt, const Bound& bound) {
-    return doubt > 0 && e.value + doubt > bound.limit + bound.tolerance;
+/// True if harm from undersampled cut sets could push an estimate beyond its bound and tolerance.
+bool may_miss_if_undersampled(const PlanSettings& settings, const Estimates& estimates) {
+  const auto may_exceed = [](const Estimate& e, double unobserved, const MeasureBound& bound) {
+    return unobserved > 0 && e.value + unobserved > bound.limit + bound.tolerance;
   };
-  double lost_doubt = 0.0;
+  double unobserved_writes = 0.0;
   for (const GroupEstimates& group : estimates.groups) {
-    if (group.losses && group.losses->counted)
-      lost_doubt += doubt_of(group.losses->seldom, group.losses->lost_writes_per_year);
+    if (group.losses && group.losses->has_write_rate)
+      unobserved_writes +=
+          warning_margin(group.losses->warnings, group.losses->lost_writes_per_year);
   }
-  for (const Bound& bound : question.bounds) {
-    const std::optional<Compared> measure = by_block(bound.measure);
+  for (const MeasureBound& bound : settings.bounds) {
+    const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
     for (std::size_t s = 0; measure && s < estimates.services.size(); ++s) {
       const ServiceEstimates& service = estimates.services[s];
-      const std::optional<Estimate> e = estimate_of(estimates, s, *measure);
-      if (!e || service.part_of || *measure == Compared::outages_per_year) continue;
-      const double doubt =
-          *measure == Compared::lost_writes_per_year ? lost_doubt : doubt_of(service, *e);
-      if (may_exceed(*e, doubt, bound.of(service.name))) return true;
+      const std::optional<Estimate> e = compared_estimate(estimates, s, *measure);
+      if (!e || service.parent || *measure == ComparedMeasure::outages_per_year) continue;
+      const double unobserved = *measure == ComparedMeasure::lost_writes_per_year
+                                    ? unobserved_writes
+                                    : warning_margin(service, *e);
+      if (may_exceed(*e, unobserved, bound.for_service(service.name))) return true;
     }
   }
   return false;
 }
 
-void find_front(std::vector<PlannedDesign>& designs) {
-  for (PlannedDesign& a : designs) {
-    a.on_front = a.runs > 0 && std::ranges::none_of(designs, [&](const PlannedDesign& b) {
-                   if (b.runs == 0) return false;
-                   const double more_down = down_beside(b, a) - down_beside(a, b);
-                   const bool no_worse = b.cost_per_year <= a.cost_per_year && more_down <= 0;
-                   const bool better = b.cost_per_year < a.cost_per_year || more_down < 0;
-                   return no_worse && (better || b.number < a.number);
-                 });
+void mark_pareto_front(std::vector<DesignAssessment>& designs) {
+  for (DesignAssessment& a : designs) {
+    a.is_pareto_optimal =
+        a.runs > 0 && std::ranges::none_of(designs, [&](const DesignAssessment& b) {
+          if (b.runs == 0) return false;
+          const double extra_unavailability =
+              comparable_unavailability(b, a) - comparable_unavailability(a, b);
+          const bool no_worse = b.cost_per_year <= a.cost_per_year && extra_unavailability <= 0;
+          const bool better = b.cost_per_year < a.cost_per_year || extra_unavailability < 0;
+          return no_worse && (better || b.index < a.index);
+        });
   }
 }
 
 }  // namespace
 
-std::vector<JudgedObjective> judged_objectives(const PlanQuestion& question,
-                                               const CompiledDesign& design,
-                                               const RunsSummary& summary,
-                                               const Estimates& estimates) {
-  const auto years_that_met = [&](Objective objective) {
+std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
+                                                 const CompiledDesign& design,
+                                                 const RunsSummary& summary,
+                                                 const Estimates& estimates) {
+  const auto share_of_years_met = [&](Objective objective) {
     const auto runs = static_cast<double>(summary.runs);
-    return share(runs - runs_that_missed(design.campaign, summary, objective), runs,
-                 design.campaign.confidence);
+    return estimate_proportion(runs - count_violating_runs(design.campaign, summary, objective),
+                               runs, design.campaign.confidence);
   };
-  std::vector<JudgedObjective> all;
-  for (const Bound& bound : question.bounds) {
-    all.push_back(worst_of(bound, *design.system, estimates));
-    if (is_of_availability(bound)) all.back().years_met = years_that_met(Objective::availability);
+  std::vector<ObjectiveResult> results;
+  for (const MeasureBound& bound : settings.bounds) {
+    results.push_back(worst_result(bound, *design.system, estimates));
+    if (is_availability_bound(bound))
+      results.back().share_of_years_met = share_of_years_met(Objective::availability);
   }
-  for (const YearlyObjective& yearly : yearly_objectives(design.campaign.questions)) {
-    all.push_back(
-        {yearly.name,
-         yearly.limit,
+  for (const RecoveryObjective& recovery : recovery_objectives(design.campaign.measure_options)) {
+    results.push_back(
+        {recovery.name,
+         recovery.limit,
          false,
          {},
-         years_that_met(yearly.kind),
-         lifetimes_without_violation(design, summary, yearly.kind, design.campaign.confidence),
-         question.lifetimes_without_violation});
+         share_of_years_met(recovery.kind),
+         estimate_violation_free_share(design, summary, recovery.kind, design.campaign.confidence),
+         settings.min_violation_free_share});
   }
-  return all;
+  return results;
 }
 
-PlannedDesign PlanLeader::planned(const Design& design) const {
-  PlannedDesign planned;
-  planned.number = design.number;
-  planned.problem = design.problem;
-  planned.verdict = design.verdict;
-  planned.missed = design.missed;
-  if (!design.works() || design.result->summary().runs == 0) return planned;
+DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
+  DesignAssessment assessment;
+  assessment.index = design.index;
+  assessment.invalid_reason = design.invalid_reason;
+  assessment.verdict = design.verdict;
+  assessment.missed_objective = design.missed_objective;
+  if (!design.is_valid() || design.result->summary().runs == 0) return assessment;
   const DesignResult& result = *design.result;
   const CompiledDesign& compiled = result.compiled();
-  planned.runs = result.summary().runs;
-  planned.estimates = result.estimates(Detail::with_blame);
-  if (design.in_question()) {
-    note_seldom_seen(*compiled.topology, *compiled.system, compiled.campaign, result.summary(),
-                     planned.estimates);
+  assessment.runs = result.summary().runs;
+  assessment.estimates = result.estimates(Detail::with_causes);
+  if (design.is_contender()) {
+    warn_from_cut_sets(*compiled.topology, *compiled.system, compiled.campaign, result.summary(),
+                       assessment.estimates);
   }
-  planned.cost_per_year = design.cost_so_far();
-  for (const ServiceEstimates& s : planned.estimates.services) {
-    if (s.part_of) continue;
-    planned.unavailability = std::max(planned.unavailability, s.unavailability.value);
+  assessment.cost_per_year = design.estimated_cost();
+  for (const ServiceEstimates& s : assessment.estimates.services) {
+    if (s.parent) continue;
+    assessment.unavailability = std::max(assessment.unavailability, s.unavailability.value);
   }
-  planned.too_small = too_small(compiled, planned.estimates);
-  planned.objectives = judged_objectives(question_, compiled, result.summary(), planned.estimates);
-  if (std::ranges::any_of(question_.bounds, is_of_availability)) {
-    planned.runs_within = 1.0 - static_cast<double>(result.summary().missed_availability) /
-                                    static_cast<double>(planned.runs);
+  assessment.overload_cause = find_overload_cause(compiled, assessment.estimates);
+  assessment.objectives =
+      evaluate_objectives(settings_, compiled, result.summary(), assessment.estimates);
+  if (std::ranges::any_of(settings_.bounds, is_availability_bound)) {
+    assessment.share_of_runs_met = 1.0 - static_cast<double>(result.summary().missed_availability) /
+                                             static_cast<double>(assessment.runs);
   }
-  return planned;
+  return assessment;
 }
 
-PlanResult PlanLeader::result() const {
+PlanResult PlanScheduler::result() const {
   PlanResult result;
   for (const auto& design : states_) {
-    result.designs.push_back(planned(*design));
+    result.designs.push_back(assess_design(*design));
     result.runs += result.designs.back().runs;
     if (result.designs.back().runs == 0) continue;
-    result.effort_s += effort_s(*design->result->compiled().system, design->result->outcome());
+    result.effort_s +=
+        estimated_cpu_s(*design->result->compiled().system, design->result->outcome());
   }
-  result.chosen = over_ ? chosen_ : best_guess();
-  result.sure = over_ && !gave_out_ &&
-                !(chosen_ && is_in_doubt(question_, result.designs[*chosen_].estimates));
+  result.chosen = is_done_ ? chosen_ : best_guess();
+  result.is_conclusive =
+      is_done_ && !hit_run_limit_ &&
+      !(chosen_ && may_miss_if_undersampled(settings_, result.designs[*chosen_].estimates));
   result.horizon = designs_.plan_horizon();
-  result.cost_tolerance = cost_zone_;
-  for (PlannedDesign& planned : result.designs) {
-    if (!result.chosen || planned.verdict != Verdict::costs_more) continue;
-    planned.dearer_by = dearer_by(*states_[planned.number], *states_[*result.chosen]);
-    planned.cost_per_year = states_[*result.chosen]->cost_so_far() + *planned.dearer_by;
+  result.cost_tolerance = cost_tolerance_;
+  for (DesignAssessment& assessment : result.designs) {
+    if (!result.chosen || assessment.verdict != DesignVerdict::costs_more) continue;
+    assessment.extra_cost_per_year =
+        yearly_cost_difference(*states_[assessment.index], *states_[*result.chosen]);
+    assessment.cost_per_year =
+        states_[*result.chosen]->estimated_cost() + *assessment.extra_cost_per_year;
   }
-  find_front(result.designs);
+  mark_pareto_front(result.designs);
   return result;
 }
 

@@ -1,4 +1,4 @@
-// StoredPlan: a plan whose blocks go into a store, and come from there when it goes on.
+// Saves the blocks of a plan in a store, so that an interrupted plan can resume.
 #pragma once
 
 #include <map>
@@ -7,27 +7,27 @@
 
 namespace nines {
 
-/// A plan decides by its blocks alone. So a plan that is given its stored blocks again, in the
-/// order in which it asks for them, arrives where it was stopped.
-class StoredPlan final : public Leader {
+/// Wraps a `PlanScheduler`: saves its new blocks, and serves its requests from the store where
+/// possible. Its decisions depend only on the blocks, so it resumes exactly where it stopped.
+class ResumablePlan final : public BlockScheduler {
  public:
-  /// `plan` and `store` must outlive it. The plan must be of `designs`, and this program must
-  /// reproduce the stored blocks: see `restart_designs_that_differ`.
-  StoredPlan(PlanLeader& plan, CompiledDesigns& designs, Store& store);
+  /// `plan` and `store` must outlive this object. `plan` must be for `designs`, and this build must
+  /// reproduce the stored blocks; see `restart_unreproducible_designs`.
+  ResumablePlan(PlanScheduler& plan, DesignCache& designs, Store& store);
 
-  std::optional<Assignment> assign(std::uint32_t at_most) override;
-  void take(std::vector<StoredBlock> blocks) override;
-  bool over() const override { return plan_.over(); }
+  std::optional<Assignment> next_assignment(std::uint32_t max_blocks) override;
+  void add_blocks(std::vector<StoredBlock> blocks) override;
+  bool is_done() const override { return plan_.is_done(); }
 
  private:
-  PlanLeader& plan_;
+  PlanScheduler& plan_;
   Store& store_;
-  /// Blocks that the plan has not asked for yet, by design and number.
-  std::map<std::pair<std::uint32_t, std::uint32_t>, StoredBlock> stored_;
+  /// Stored blocks that the plan has not requested yet, by (design, block) index.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, StoredBlock> stored_blocks_;
 };
 
-/// Opens the store of a plan, or makes it if there is none. `loaded` has its `plan_seed`. Throws
-/// StoreError if the file is of a study or of another plan.
-Store store_of_plan(const std::string& path, const LoadedStudy& loaded);
+/// Opens the store of a plan, or creates it. `loaded.texts.plan_seed` must be set. Throws
+/// `StoreError` if the file belongs to a study or to another plan.
+Store open_plan_store(const std::string& path, const LoadedStudy& loaded);
 
 }  // namespace nines

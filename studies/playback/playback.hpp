@@ -1,4 +1,5 @@
-// Playback: one run, event by event, forwards and backwards, with faults by hand.
+// Playback: steps through one run event by event, forwards and backwards, and lets the user inject
+// faults. tracer.hpp describes the events in sentences.
 #pragma once
 
 #include <atomic>
@@ -9,78 +10,77 @@
 #include <string>
 #include <vector>
 
-#include "engine/run/simulate.hpp"
-#include "studies/playback/story.hpp"
+#include "engine/run/simulator.hpp"
+#include "studies/playback/tracer.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines {
 
-/// How a component stands, for whoever looks at it.
-enum class Standing : unsigned char {
+enum class ComponentStatus : unsigned char {
   up,
-  absent,    ///< it does not exist: nobody needs it now
-  degraded,  ///< up, with part of its capacity
-  waiting,   ///< up, but something that it needs is not there
+  absent,           ///< not provisioned at present, for example scaled in
+  degraded,         ///< up, with reduced capacity
+  dependency_down,  ///< up, but unusable because a dependency is unavailable
   restarting,
-  masked,  ///< a domain or host of its is down
+  host_or_domain_down,
   failed,
 };
 
-/// The first run from `first` on, of `most`, in which a service goes down; none: no such run, or
-/// interrupted.
-std::optional<std::uint32_t> run_with_outage(const System& system, std::uint64_t seed,
-                                             std::uint32_t first, double horizon_s,
-                                             std::uint32_t most,
-                                             const std::atomic<bool>& interrupted);
+/// Returns the first of `max_runs` runs, starting at `first_run`, in which a service goes down.
+/// Returns nullopt if there is none, or if interrupted.
+std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uint64_t seed,
+                                                  std::uint32_t first_run, double horizon_s,
+                                                  std::uint32_t max_runs,
+                                                  const std::atomic<bool>& interrupted);
 
-/// One run that is watched. What has happened is kept, faults by hand included, so that it can be
-/// gone back over; a fault by hand at an earlier time makes another future, in which all other
-/// components have the luck they had.
+/// One run under interactive control. Events and manual faults are recorded, so the run can be
+/// rewound. Injecting a fault in the past starts a new future, in which the other components keep
+/// their random numbers.
 class Playback {
  public:
-  /// When nothing follows a failure for so long, that was all.
-  static constexpr double kFollows_s = 3600.0;
+  /// A failure counts as fully played out after this long without a notable event.
+  static constexpr double kQuietPeriod_s = 3600.0;
 
-  /// A view of one instant.
-  struct Service {
+  /// The state of a service at one instant.
+  struct ServiceView {
     bool available = true;
-    bool with_load = false;
+    bool has_load = false;
     double offered_per_s = 0.0;
     double served_per_s = 0.0;
-    double response_s = 0.0;  ///< mean; infinite while a queue is saturated; 0: there is none
+    double response_time_s = 0.0;  ///< mean; infinite while a queue is saturated; 0 if undefined
   };
-  struct Member {
-    bool serves = true;    ///< in its role or in view, and usable
-    bool active = true;    ///< it has a role or is in view, whether it is usable or not
-    double backlog = 0.0;  ///< acknowledged writes that it lacks
-    bool follows = false;  ///< `backlog` means something
-    double lag_s = 0.0;    ///< how far behind it is while it keeps up: the mean of its lag
+  struct MemberView {
+    bool is_serving = true;       ///< active and usable
+    bool is_active = true;        ///< has a role or is in rotation, even if unusable
+    double missing_writes = 0.0;  ///< acknowledged writes that this replica does not have
+    bool is_replica = false;      ///< if false, `missing_writes` has no meaning
+    double lag_s = 0.0;           ///< mean replication lag while in sync
   };
-  struct Group {
-    double lost_writes = 0.0;  ///< since the start
-    double waiting = 0.0;      ///< in a queue
-    std::string phase;         ///< what it does about a failure: "takeover"; empty: nothing
-    bool is_split = false;     ///< more members are active than may be
-    std::vector<Member> members;
+  struct GroupView {
+    double lost_writes = 0.0;  ///< total since the start of the run
+    double queued_writes = 0.0;
+    std::string phase;  ///< current recovery step, such as "takeover"; empty: none
+    bool has_split_brain = false;
+    std::vector<MemberView> members;
   };
-  struct View {
+  struct SystemView {
     double t_s = 0.0;
-    std::vector<Standing> components;  ///< by component of the topology
-    std::vector<Service> services;     ///< by compiled service
-    std::vector<Group> groups;         ///< by group of the topology
-    /// Requests per second over each link, both ways together, by component of the topology: as
-    /// if all that is served took one of the shortest ways.
+    std::vector<ComponentStatus> components;  ///< parallel to `Topology::components`
+    std::vector<ServiceView> services;        ///< parallel to `System::services`
+    std::vector<GroupView> groups;            ///< parallel to `Topology::groups`
+    /// Requests per second on each link, indexed by component, both directions together. Assumes
+    /// that every served request takes a shortest path.
     std::vector<double> traffic_per_s;
   };
-  /// A change of standing, or of a service, for a timeline.
-  struct Change {
+  /// A change in the status of a component or a service, for the timeline.
+  struct StatusChange {
     double t_s = 0.0;
-    bool of_service = false;
+    bool is_service = false;
     std::size_t index = 0;
-    Standing to = Standing::up;
+    ComponentStatus new_status = ComponentStatus::up;
   };
 
-  /// The run that `nines run` and `nines trace` number so. Throws like `compile`.
+  /// `run` is numbered as in `nines run` and `nines trace`. Throws as `compile` does.
   Playback(const Topology& topology, std::uint64_t seed, std::uint32_t run, double horizon_s);
   ~Playback();
   Playback(const Playback&) = delete;
@@ -90,91 +90,90 @@ class Playback {
   const System& system() const { return *system_; }
   double horizon_s() const { return horizon_s_; }
   double now_s() const { return now_s_; }
-  /// When the next instant is at which anything happens; the horizon, if none comes before.
-  double next_s() const;
+  /// Returns the time of the next event, or the horizon if that comes first.
+  double next_event_s() const;
 
-  /// Goes on to the next instant; false at the horizon, where it then stands.
+  /// Advances to the next instant. If there is none, moves to the horizon and returns false.
   bool step();
-  /// To the next instant of which there is something to tell.
-  bool step_told();
-  /// When that will be; none: not until then. Where the playback stands does not change.
-  std::optional<double> next_told_s(double until_s);
-  /// When a group is through with what it does now, or goes on to the next; the same.
-  std::optional<double> phase_ends_s(std::size_t group, double until_s);
-  /// Back to where the last instant but this left everything; false at the start.
-  bool back();
-  bool back_told();
-  /// To that time: everything up to it has happened.
+  /// Advances to the next notable instant: one with a trace line, status change or manual fault.
+  bool step_to_notable();
+  /// Returns the time of the next notable instant up to `until_s`, or nullopt. Does not move.
+  std::optional<double> next_notable_s(double until_s);
+  /// Returns when the group's current phase ends, or nullopt if not by `until_s`. Does not move.
+  std::optional<double> phase_end_s(std::size_t group, double until_s);
+  /// Moves back to the previous instant. Returns false at the start of the run.
+  bool step_back();
+  bool step_back_to_notable();
+  /// Moves to `t_s`, with all events up to and including that time applied.
   void seek(double t_s);
 
-  /// Faults by hand, now. What was recorded later is forgotten. False where there is nothing to do.
-  bool fail(std::size_t component, std::size_t mode);
-  bool mend(std::size_t component, std::size_t mode);
-  bool fails_by_hand(std::size_t component);
-  /// All of its failures are over; false if one waits for a crew, or nothing was failed.
-  bool mend_all(std::size_t component);
+  /// Fails a mode now and discards the recorded future. Returns false if invalid or already failed.
+  bool inject_failure(std::size_t component, std::size_t mode);
+  bool repair_mode(std::size_t component, std::size_t mode);
+  bool fail_component(std::size_t component);
+  /// Repairs all failed modes. Returns false if none had failed, or if one is waiting for a crew.
+  bool repair_component(std::size_t component);
 
-  View view() const;
-  const State& state() const { return simulator_->now(); }
-  /// All that was told until now, and all changes.
-  const std::vector<StoryLine>& story() const { return story_; }
-  const std::vector<Change>& changes() const { return changes_; }
-  /// Until where it is known what happens: how far the timeline reaches.
-  double recorded_s() const;
+  SystemView view() const;
+  const State& state() const { return simulator_->current_state(); }
+  /// Returns the trace lines up to the current time.
+  const std::vector<TraceLine>& trace() const { return trace_; }
+  const std::vector<StatusChange>& changes() const { return changes_; }
+  /// Returns the latest time that has been played, which is where the timeline ends.
+  double recorded_until_s() const;
   std::size_t position() const { return position_; }
 
  private:
-  struct Act {
-    enum class What : unsigned char { event, fail, mend };
-    What what = What::event;
+  struct Action {
+    enum class Kind : unsigned char { event, failure, repair };
+    Kind kind = Kind::event;
     double t_s = 0.0;
     ModeId mode{};
-    // What stood before it.
-    std::size_t story = 0;    ///< how many lines
-    std::size_t changes = 0;  ///< and how many changes
-    bool told = false;
+    std::size_t trace_size = 0;    ///< size of `trace_` before this action
+    std::size_t change_count = 0;  ///< size of `changes_` before this action
+    bool is_notable = false;
   };
   struct Checkpoint {
     std::size_t position = 0;
     State state;
-    StoryTeller teller;
-    std::vector<Standing> standing;
-    std::vector<bool> available;
-    std::vector<double> lost;
+    Tracer tracer;
+    std::vector<ComponentStatus> statuses;
+    std::vector<bool> service_up;
+    std::vector<double> lost_writes;
   };
-  class Losses;
+  class LostWritesObserver;
 
-  void perform(const Act& act);
-  void forward();
-  void go_to(std::size_t position);
-  void forget_later();
-  void by_hand(Act::What what, ModeId mode);
-  Standing standing_of(std::size_t component) const;
-  /// Goes on until something is so, and comes back; when that was.
-  std::optional<double> ahead(double until_s, const std::function<bool()>& is_so);
-  std::string phase_of(std::size_t group) const;
-  void note_changes();
-  void remember();
-  std::vector<std::size_t> serving(const View& view, std::size_t group) const;
-  void find_traffic(View& view) const;
+  void perform_action(const Action& action);
+  void perform_next_action();
+  void rewind_to(std::size_t position);
+  void discard_future();
+  void add_manual_action(Action::Kind kind, ModeId mode);
+  ComponentStatus compute_status(std::size_t component) const;
+  /// Returns the first time up to `until_s` at which `condition` holds. Restores the position.
+  std::optional<double> look_ahead(double until_s, const std::function<bool()>& condition);
+  std::string current_phase(std::size_t group) const;
+  void record_changes();
+  void save_checkpoint();
+  std::vector<std::size_t> serving_components(const SystemView& view, std::size_t group) const;
+  void compute_traffic(SystemView& view) const;
 
   const Topology topology_;
   std::unique_ptr<System> system_;
   std::uint64_t seed_;
-  std::uint32_t run_;
+  std::uint32_t run_number_;
   double horizon_s_;
-  std::vector<StoryLine> story_;
-  std::unique_ptr<StoryTeller> teller_;
-  std::unique_ptr<Losses> losses_;
+  std::vector<TraceLine> trace_;
+  std::unique_ptr<Tracer> tracer_;
+  std::unique_ptr<LostWritesObserver> loss_observer_;
   std::unique_ptr<Simulator> simulator_;
-  std::vector<Act> acts_;
+  std::vector<Action> actions_;
   std::vector<Checkpoint> checkpoints_;
-  std::size_t position_ = 0;  ///< how many of the acts have happened
+  std::size_t position_ = 0;  ///< number of `actions_` that have been performed
   double now_s_ = 0.0;
-  std::vector<Change> changes_;
-  std::vector<Standing> standing_;
-  std::vector<bool> available_;
-  std::vector<double> lost_;  ///< by group
+  std::vector<StatusChange> changes_;
+  std::vector<ComponentStatus> statuses_;
+  std::vector<bool> service_up_;
+  std::vector<double> lost_writes_;  ///< indexed by group
 };
 
 }  // namespace nines

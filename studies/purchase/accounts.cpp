@@ -9,32 +9,32 @@
 namespace nines {
 namespace {
 
-constexpr double kMostYearsTold = 50.0;
+constexpr double kMaxYearsListed = 50.0;
 
-Estimate multiple_of(const Estimate& e, double factor) {
+Estimate scale_estimate(const Estimate& e, double factor) {
   return factor == 0.0 ? Estimate{0.0, 0.0, 0.0}
-                       : map_rising(e, [&](double x) { return x * factor; });
+                       : map_increasing(e, [&](double x) { return x * factor; });
 }
 
-Estimate added_up(const Estimate& a, const Estimate& b) {
+Estimate add_estimates(const Estimate& a, const Estimate& b) {
   return {a.value + b.value, a.low + b.low, a.high + b.high};
 }
 
-Estimate less_by(const Estimate& a, const Estimate& b) {
+Estimate subtract_estimates(const Estimate& a, const Estimate& b) {
   return {a.value - b.value, a.low - b.high, a.high - b.low};
 }
 
-/// Of members that come and go, those are bought on the first day that a run has after a second.
-double bought_at_once(const CompiledDesign& design) {
-  const double lifetime_y = design.topology->costs.lifetime_s / kYear_s;
+/// Returns the first day's purchases. With scaling, it simulates one second to count the members.
+double upfront_cost(const CompiledDesign& design) {
+  const double lifetime_y = design.topology->costs.asset_lifetime_s / kYear_s;
   const CompiledCosts& costs = design.system->costs;
   if (costs.purchases.empty()) return costs.capital_per_s * kYear_s * lifetime_y;
-  Campaign moment;
-  moment.runs = kRunsPerBlock;
-  moment.horizon_s = 1.0;
-  moment.threads = 1;
-  const RunsSummary runs = run_campaign(*design.system, moment).summary;
-  return (costs.capital_per_s + runs.costs.all.y / runs.observed_s) * kYear_s * lifetime_y;
+  Campaign first_second;
+  first_second.runs = kRunsPerBlock;
+  first_second.horizon_s = 1.0;
+  first_second.threads = 1;
+  const RunsSummary summary = run_campaign(*design.system, first_second).summary;
+  return (costs.capital_per_s + summary.costs.total.y / summary.observed_s) * kYear_s * lifetime_y;
 }
 
 LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& estimates,
@@ -42,157 +42,177 @@ LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& esti
   LifetimeCosts costs;
   if (!estimates.costs) return costs;
   const CostEstimates& yearly = *estimates.costs;
-  costs.buy = yearly.capital * years;
-  costs.now = std::min(costs.buy, bought_at_once(design));
-  costs.run = yearly.running * years;
-  costs.repairs = multiple_of(yearly.repairs, years);
-  costs.lost_data = multiple_of(yearly.lost_writes, years);
-  costs.all = multiple_of(yearly.all, years);
-  costs.downtime = multiple_of(yearly.downtime, years);
+  costs.capital = yearly.capital * years;
+  costs.upfront = std::min(costs.capital, upfront_cost(design));
+  costs.running = yearly.running * years;
+  costs.repairs = scale_estimate(yearly.repairs, years);
+  costs.lost_data = scale_estimate(yearly.lost_writes, years);
+  costs.total = scale_estimate(yearly.total, years);
+  costs.downtime = scale_estimate(yearly.downtime, years);
   const CompiledCosts& prices = design.system->costs;
-  if (std::ranges::none_of(prices.failed_request, [](double price) { return price > 0; })) {
+  if (std::ranges::none_of(prices.failed_request_cost, [](double price) { return price > 0; })) {
     return costs;
   }
-  costs.downtime = {0.0, 0.0, 0.0};  // the estimate has the failed requests in it
+  costs.downtime = {0.0, 0.0, 0.0};  // recomputed, because the estimate includes failed requests
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     const ServiceEstimates& service = estimates.services[s];
-    costs.downtime = added_up(
-        costs.downtime, multiple_of(priced_downtime_s(service), prices.downtime_per_s[s] * years));
+    costs.downtime = add_estimates(
+        costs.downtime,
+        scale_estimate(priced_downtime_s(service), prices.downtime_cost_per_s[s] * years));
     if (!service.failed_requests_per_year) continue;
-    costs.failed_requests =
-        added_up(costs.failed_requests,
-                 multiple_of(*service.failed_requests_per_year, prices.failed_request[s] * years));
+    costs.failed_requests = add_estimates(
+        costs.failed_requests,
+        scale_estimate(*service.failed_requests_per_year, prices.failed_request_cost[s] * years));
   }
   return costs;
 }
 
-Fitness fitness_of(const Purchase& purchase, const Candidate& design) {
-  const PlannedDesign& planned = design.planned;
-  if (planned.verdict == Verdict::misses || is_beyond_allowance(purchase, design)) {
-    return Fitness::misses;
+Compliance compliance_of(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
+  const DesignAssessment& assessment = design.assessment;
+  if (assessment.verdict == DesignVerdict::infeasible ||
+      exceeds_downtime_budget(purchase, design)) {
+    return Compliance::misses;
   }
-  if (planned.verdict == Verdict::meets) return Fitness::meets;
+  if (assessment.verdict == DesignVerdict::feasible) return Compliance::meets;
   bool all_meet = true;
-  for (const JudgedObjective& o : planned.objectives) {
-    // As a measure that must stay below a limit.
+  for (const ObjectiveResult& o : assessment.objectives) {
+    // Negate lower limits, so that smaller is always better.
     Estimate e{0.0, 0.0};
-    double limit = o.at_least ? -o.limit : o.limit;
+    double limit = o.is_minimum ? -o.limit : o.limit;
     if (o.mean) {
-      e = o.at_least ? map_falling(*o.mean, std::negate<>()) : *o.mean;
+      e = o.is_minimum ? map_decreasing(*o.mean, std::negate<>()) : *o.mean;
     } else if (const std::optional<Estimate> met = o.share_met()) {
-      e = map_falling(*met, std::negate<>());
+      e = map_decreasing(*met, std::negate<>());
       limit = -o.required_share;
     }
-    if ((o.mean || o.years_met) && e.low > limit) return Fitness::misses;
+    if ((o.mean || o.share_of_years_met) && e.low > limit) return Compliance::misses;
     all_meet = all_meet && e.high <= limit;
   }
-  return all_meet ? Fitness::meets : Fitness::unclear;
+  return all_meet ? Compliance::meets : Compliance::inconclusive;
 }
 
-/// Half the width of the interval of all costs by chance but those of downtime.
-double doubt_beside_downtime(const LifetimeCosts& costs) {
-  const auto half = [](const Estimate& e) { return e.value - e.low; };
-  return std::hypot(half(costs.repairs), half(costs.failed_requests), half(costs.lost_data));
+/// Returns the confidence half-width of all random costs other than downtime.
+double other_costs_half_width(const LifetimeCosts& costs) {
+  const auto half_width = [](const Estimate& e) { return e.value - e.low; };
+  return std::hypot(half_width(costs.repairs), half_width(costs.failed_requests),
+                    half_width(costs.lost_data));
 }
 
-/// The costs of both are straight lines in the price of an hour: where they cross.
-std::optional<Estimate> break_even_of(const Purchase& purchase, const Candidate& lead,
-                                      const Candidate& other) {
-  const Estimate hours = multiple_of(other.more_priced_s, purchase.lifetime_s / kYear_s / 3600.0);
-  if (!purchase.price_of_hour || !(hours.low > 0 || hours.high < 0)) return std::nullopt;
-  const auto rest = [](const LifetimeCosts& c) { return c.all.value - c.downtime.value; };
-  const double saved = rest(lead.costs) - rest(other.costs);
-  if (!(saved * hours.value > 0)) return std::nullopt;
-  const double doubt =
-      std::hypot(doubt_beside_downtime(lead.costs), doubt_beside_downtime(other.costs));
-  const double fewest = std::min(std::fabs(hours.low), std::fabs(hours.high));
-  const double most = std::max(std::fabs(hours.low), std::fabs(hours.high));
-  return Estimate{saved / hours.value, std::max(0.0, std::fabs(saved) - doubt) / most,
-                  (std::fabs(saved) + doubt) / fewest};
+/// Returns the hourly price of downtime at which the two total costs, both linear in it, are equal.
+std::optional<Estimate> compute_break_even_price(const PurchaseAnalysis& purchase,
+                                                 const CandidateDesign& best,
+                                                 const CandidateDesign& other) {
+  const Estimate extra_hours =
+      scale_estimate(other.extra_priced_downtime_s, purchase.lifetime_s / kYear_s / 3600.0);
+  if (!purchase.downtime_cost_per_h || !(extra_hours.low > 0 || extra_hours.high < 0))
+    return std::nullopt;
+  const auto other_costs = [](const LifetimeCosts& c) { return c.total.value - c.downtime.value; };
+  const double saving = other_costs(best.costs) - other_costs(other.costs);
+  if (!(saving * extra_hours.value > 0)) return std::nullopt;
+  const double uncertainty =
+      std::hypot(other_costs_half_width(best.costs), other_costs_half_width(other.costs));
+  const double min_hours = std::min(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
+  const double max_hours = std::max(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
+  return Estimate{saving / extra_hours.value,
+                  std::max(0.0, std::fabs(saving) - uncertainty) / max_hours,
+                  (std::fabs(saving) + uncertainty) / min_hours};
 }
 
-/// All is bought on the first day, and each year costs the same.
-std::vector<PurchaseYear> years_alike(const Purchase& purchase, const Candidate& design) {
+/// Splits the lifetime costs into equal years, with the upfront cost added to the first.
+std::vector<PurchaseYear> make_uniform_years(const PurchaseAnalysis& purchase,
+                                             const CandidateDesign& design) {
   const double years = purchase.lifetime_s / kYear_s;
-  std::vector<PurchaseYear> all;
-  if (purchase.years_differ || years > kMostYearsTold) return all;
+  std::vector<PurchaseYear> forecast;
+  if (purchase.years_differ || years > kMaxYearsListed) return forecast;
   const LifetimeCosts& costs = design.costs;
-  while (static_cast<double>(all.size()) < years - 1e-9) {
-    const double length_y = std::min(1.0, years - static_cast<double>(all.size()));
-    // A design with a shorter lifetime than the lead is bought again, a share each year.
-    all.push_back({(all.empty() ? costs.now : 0.0) + (costs.paid() - costs.now) * length_y / years,
-                   costs.lost() * length_y / years, multiple_of(design.down_s, length_y)});
+  while (static_cast<double>(forecast.size()) < years - 1e-9) {
+    const double length_y = std::min(1.0, years - static_cast<double>(forecast.size()));
+    // A design with a shorter lifetime than the best one is replaced, in equal yearly shares.
+    forecast.push_back({(forecast.empty() ? costs.upfront : 0.0) +
+                            (costs.spending() - costs.upfront) * length_y / years,
+                        costs.losses() * length_y / years,
+                        scale_estimate(design.downtime_per_year_s, length_y)});
   }
-  return all;
+  return forecast;
 }
 
-void find_rivals(Purchase& purchase, std::size_t lead) {
-  const std::vector<Candidate>& all = purchase.designs;
-  const auto price = [&](std::size_t d) { return all[d].break_even.value_or(Estimate{}).value; };
-  purchase.runner_up = purchase.wins_below = purchase.wins_above = std::nullopt;
-  for (std::size_t d = 0; d < all.size() && purchase.chosen; ++d) {
-    if (d == lead || !all[d].has_figures() || all[d].fitness != Fitness::meets) continue;
-    if (!purchase.runner_up || all[d].costs.all.value < all[*purchase.runner_up].costs.all.value) {
+void find_rivals(PurchaseAnalysis& purchase, std::size_t best) {
+  const std::vector<CandidateDesign>& designs = purchase.designs;
+  const auto price = [&](std::size_t d) {
+    return designs[d].break_even_price.value_or(Estimate{}).value;
+  };
+  purchase.runner_up = purchase.winner_at_lower_price = purchase.winner_at_higher_price =
+      std::nullopt;
+  for (std::size_t d = 0; d < designs.size() && purchase.chosen; ++d) {
+    if (d == best || !designs[d].has_estimates() || designs[d].compliance != Compliance::meets)
+      continue;
+    if (!purchase.runner_up ||
+        designs[d].costs.total.value < designs[*purchase.runner_up].costs.total.value) {
       purchase.runner_up = d;
     }
-    if (!all[d].break_even) continue;
-    if (all[d].more_priced_s.value > 0) {
-      if (!purchase.wins_below || price(d) > price(*purchase.wins_below)) purchase.wins_below = d;
-    } else if (!purchase.wins_above || price(d) < price(*purchase.wins_above)) {
-      purchase.wins_above = d;
+    if (!designs[d].break_even_price) continue;
+    if (designs[d].extra_priced_downtime_s.value > 0) {
+      if (!purchase.winner_at_lower_price || price(d) > price(*purchase.winner_at_lower_price))
+        purchase.winner_at_lower_price = d;
+    } else if (!purchase.winner_at_higher_price ||
+               price(d) < price(*purchase.winner_at_higher_price)) {
+      purchase.winner_at_higher_price = d;
     }
   }
 }
 
 }  // namespace
 
-const ServiceEstimates& service_of(const Purchase& purchase, const Estimates& estimates) {
-  const auto at = std::ranges::find(estimates.services, purchase.service, &ServiceEstimates::name);
-  return at == estimates.services.end() ? estimates.services.front() : *at;
+const ServiceEstimates& reported_service(const PurchaseAnalysis& purchase,
+                                         const Estimates& estimates) {
+  const auto it = std::ranges::find(estimates.services, purchase.service, &ServiceEstimates::name);
+  return it == estimates.services.end() ? estimates.services.front() : *it;
 }
 
-bool is_beyond_allowance(const Purchase& purchase, const Candidate& design) {
-  if (!purchase.allowance_s) return false;
+bool exceeds_downtime_budget(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
+  if (!purchase.downtime_budget_s) return false;
   double tolerance = 0.0;
-  for (const Bound& bound : purchase.asked.bounds) {
-    const Bound& own = bound.of(purchase.service);
-    if (bound.measure == "unavailability") tolerance = own.tolerance * kYear_s;
-    if (bound.measure == "downtime_per_year_s") tolerance = own.tolerance;
+  for (const MeasureBound& bound : purchase.plan_settings.bounds) {
+    const MeasureBound& service_bound = bound.for_service(purchase.service);
+    if (bound.measure == "unavailability") tolerance = service_bound.tolerance * kYear_s;
+    if (bound.measure == "downtime_per_year_s") tolerance = service_bound.tolerance;
   }
-  return design.down_s.low > *purchase.allowance_s + tolerance;
+  return design.downtime_per_year_s.low > *purchase.downtime_budget_s + tolerance;
 }
 
-void account_for(const Purchase& purchase, Candidate& design) {
-  const Estimates& estimates = design.planned.estimates;
-  design.down_s = service_of(purchase, estimates).downtime_per_year_s;
+void compute_costs_and_compliance(const PurchaseAnalysis& purchase, CandidateDesign& design) {
+  const Estimates& estimates = design.assessment.estimates;
+  design.downtime_per_year_s = reported_service(purchase, estimates).downtime_per_year_s;
   design.costs = lifetime_costs(*design.compiled, estimates, purchase.lifetime_s / kYear_s);
-  design.fitness = fitness_of(purchase, design);
+  design.compliance = compliance_of(purchase, design);
 }
 
-void weigh_against_lead(Purchase& purchase) {
-  if (!purchase.lead) return;
-  const std::size_t first = *purchase.lead;
-  Candidate& lead = purchase.designs[first];
-  for (Candidate& design : purchase.designs) {
+void compare_with_best(PurchaseAnalysis& purchase) {
+  if (!purchase.best_design) return;
+  const std::size_t best_index = *purchase.best_design;
+  CandidateDesign& best = purchase.designs[best_index];
+  for (CandidateDesign& design : purchase.designs) {
     design.years.clear();
-    if (!design.has_figures() || &design == &lead) continue;
-    if (!design.is_compared) {
-      design.more_down_s = less_by(design.down_s, lead.down_s);
-      design.more_cost = less_by(design.costs.all, lead.costs.all);
+    if (!design.has_estimates() || &design == &best) continue;
+    if (!design.is_in_comparison) {
+      design.extra_downtime_s =
+          subtract_estimates(design.downtime_per_year_s, best.downtime_per_year_s);
+      design.extra_cost = subtract_estimates(design.costs.total, best.costs.total);
     }
-    const auto priced_s = [&](const Candidate& of) {
-      return priced_downtime_s(service_of(purchase, of.planned.estimates));
+    const auto priced_s = [&](const CandidateDesign& candidate) {
+      return priced_downtime_s(reported_service(purchase, candidate.assessment.estimates));
     };
-    design.more_priced_s = purchase.is_priced_in_hours ? less_by(priced_s(design), priced_s(lead))
-                                                       : design.more_down_s;
-    design.break_even = break_even_of(purchase, lead, design);
+    design.extra_priced_downtime_s = purchase.prices_service_hours_only
+                                         ? subtract_estimates(priced_s(design), priced_s(best))
+                                         : design.extra_downtime_s;
+    design.break_even_price = compute_break_even_price(purchase, best, design);
   }
-  lead.more_down_s = lead.more_priced_s = lead.more_cost = {0.0, 0.0, 0.0};
-  lead.years = years_alike(purchase, lead);
-  find_rivals(purchase, first);
+  best.extra_downtime_s = best.extra_priced_downtime_s = best.extra_cost = {0.0, 0.0, 0.0};
+  best.years = make_uniform_years(purchase, best);
+  find_rivals(purchase, best_index);
   if (!purchase.runner_up) return;
-  Candidate& second = purchase.designs[*purchase.runner_up];
-  second.years = years_alike(purchase, second);
+  CandidateDesign& runner_up = purchase.designs[*purchase.runner_up];
+  runner_up.years = make_uniform_years(purchase, runner_up);
 }
 
 }  // namespace nines

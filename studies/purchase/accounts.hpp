@@ -1,21 +1,22 @@
-// Accounts: the figures of a purchase that are arithmetic on estimates.
+// Derives the lifetime costs, compliance and break-even prices of designs from their estimates.
 #pragma once
 
 #include "studies/purchase/purchase.hpp"
 
 namespace nines {
 
-/// The service of the purchase among the estimates of a design.
-const ServiceEstimates& service_of(const Purchase& purchase, const Estimates& estimates);
+/// Returns the estimates of `purchase.service`, or of the first service if it is missing.
+const ServiceEstimates& reported_service(const PurchaseAnalysis& purchase,
+                                         const Estimates& estimates);
 
-/// Sets downtime, costs and fitness of a design from its estimates.
-void account_for(const Purchase& purchase, Candidate& design);
+/// Sets the downtime, lifetime costs and compliance of `design` from its estimates.
+void compute_costs_and_compliance(const PurchaseAnalysis& purchase, CandidateDesign& design);
 
-/// Sets the differences from the lead of the designs that are not compared, all break-evens, the
-/// runner-up, and the years where they are alike.
-void weigh_against_lead(Purchase& purchase);
+/// Sets each design's break-even price and, unless `is_in_comparison`, its differences from the
+/// best design. Also finds the rivals and, if all years are alike, fills in the yearly costs.
+void compare_with_best(PurchaseAnalysis& purchase);
 
-/// Whether the downtime of a design is surely beyond the allowance and its tolerance.
-bool is_beyond_allowance(const Purchase& purchase, const Candidate& design);
+/// True if the design's downtime is significantly above the budget plus its tolerance.
+bool exceeds_downtime_budget(const PurchaseAnalysis& purchase, const CandidateDesign& design);
 
 }  // namespace nines

@@ -6,11 +6,11 @@
 namespace nines {
 namespace {
 
-Assumption::Kind kind_of_input(const Input& input) {
-  using Kind = Assumption::Kind;
+InputAssumption::Kind classify_input(const InputValue& input) {
+  using Kind = InputAssumption::Kind;
   const Parameter& p = *input.parameter;
   const auto is_under = [&](const char* key) { return input.path.find(key) != std::string::npos; };
-  const bool is_quantity = p.type == Type::quantity;
+  const bool is_quantity = p.type == ValueType::quantity;
   if (is_quantity && (p.dimension == Dimension::money || p.dimension == Dimension::money_rate)) {
     return Kind::other;
   }
@@ -20,31 +20,34 @@ Assumption::Kind kind_of_input(const Input& input) {
     return is_load ? Kind::load : Kind::other;
   }
   if (input.text == "never") return Kind::other;
-  const bool fails = is_under(".failures.") || p.key.starts_with("fails_") || p.key == "resupply" ||
-                     p.key == "response" || p.key == "rebuild" || p.key == "restore";
-  return fails ? Kind::failure : Kind::other;
+  const bool is_failure = is_under(".failures.") || p.key.starts_with("fails_") ||
+                          p.key == "resupply" || p.key == "response" || p.key == "rebuild" ||
+                          p.key == "restore";
+  return is_failure ? Kind::failure : Kind::other;
 }
 
 }  // namespace
 
-void add_assumptions(const Topology& topology, std::vector<Assumption>& assumptions) {
-  std::map<std::string, std::size_t> listed;
+void add_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions) {
+  std::map<std::string, std::size_t> index_by_path;
   for (std::size_t a = 0; a < assumptions.size(); ++a)
-    listed[shared_path(assumptions[a].input.path)] = a;
-  // All inputs of a part have one place.
-  std::set<std::uint32_t> used;
-  for (const Input& input : topology.resolved->inputs_in_use()) used.insert(input.place.begin);
-  for (const Input& input : topology.resolved->inputs) {
-    if (!used.contains(input.place.begin) || input.text == "none") continue;
+    index_by_path[design_independent_path(assumptions[a].input.path)] = a;
+  // Match by source offset, which all inputs of one catalogue entry share.
+  std::set<std::uint32_t> used_offsets;
+  for (const InputValue& input : topology.resolved->inputs_in_use())
+    used_offsets.insert(input.span.begin);
+  for (const InputValue& input : topology.resolved->inputs) {
+    if (!used_offsets.contains(input.span.begin) || input.text == "none") continue;
     if (input.path == "costs.lifetime") continue;
-    const auto [known, is_new] = listed.emplace(shared_path(input.path), assumptions.size());
+    const auto [it, is_new] =
+        index_by_path.emplace(design_independent_path(input.path), assumptions.size());
     if (!is_new) {
-      Assumption& same = assumptions[known->second];
-      same.differs = same.differs || same.input.text != input.text;
+      InputAssumption& existing = assumptions[it->second];
+      existing.varies_by_design = existing.varies_by_design || existing.input.text != input.text;
       continue;
     }
     assumptions.push_back(
-        {input, kind_of_input(input), input.text.find("..") != std::string::npos});
+        {input, classify_input(input), input.text.find("..") != std::string::npos});
   }
 }
 

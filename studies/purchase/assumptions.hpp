@@ -1,11 +1,11 @@
-// Assumptions: the inputs of a purchase, sorted by how they are doubted.
+// Lists the inputs that a purchase depends on, and classifies them for sensitivity analysis.
 #pragma once
 
 #include "studies/purchase/purchase.hpp"
 
 namespace nines {
 
-/// Adds the inputs that a topology uses, unless an input with the same shared path is listed.
-void add_assumptions(const Topology& topology, std::vector<Assumption>& assumptions);
+/// Appends the inputs that `topology` uses, except those whose `design_independent_path` is listed.
+void add_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions);
 
 }  // namespace nines

@@ -1,119 +1,125 @@
-// The designs of a report, simulated again with the same failures, so that small differences show.
+// Simulates the leading designs again under common random numbers, to resolve small differences.
 #include <algorithm>
 #include <cmath>
 
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/accounts.hpp"
-#include "studies/purchase/more_runs.hpp"
+#include "studies/purchase/run_budget.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostCompared = 12;
-constexpr double kEffortOfComparison_s = 4.0;
-constexpr double kMostYearsCompared = 500'000.0;  // of each design
+constexpr std::size_t kMaxComparedDesigns = 12;
+constexpr double kComparisonEffort_s = 4.0;
+constexpr double kMaxComparedYears = 500'000.0;  // simulated years of each design
 
-/// The lead, its rivals, then the designs of the front that are nearest to it in payments.
-std::vector<std::size_t> designs_to_compare(const Purchase& purchase, std::size_t lead) {
-  const std::vector<Candidate>& all = purchase.designs;
-  std::vector<std::size_t> numbers;
-  for (std::size_t d = 0; d < all.size(); ++d) {
-    if (all[d].has_figures()) numbers.push_back(d);
+/// Returns the best design, its rivals, then the others by closest spending, Pareto-optimal first.
+std::vector<std::size_t> designs_to_compare(const PurchaseAnalysis& purchase, std::size_t best) {
+  const std::vector<CandidateDesign>& designs = purchase.designs;
+  std::vector<std::size_t> indices;
+  for (std::size_t d = 0; d < designs.size(); ++d) {
+    if (designs[d].has_estimates()) indices.push_back(d);
   }
-  std::ranges::stable_sort(numbers, {}, [&](std::size_t d) {
-    const bool is_rival =
-        d == purchase.runner_up || d == purchase.wins_below || d == purchase.wins_above;
-    return std::tuple(d != lead, !is_rival, !all[d].planned.on_front,
-                      std::fabs(all[d].costs.paid() - all[lead].costs.paid()));
+  std::ranges::stable_sort(indices, {}, [&](std::size_t d) {
+    const bool is_rival = d == purchase.runner_up || d == purchase.winner_at_lower_price ||
+                          d == purchase.winner_at_higher_price;
+    return std::tuple(d != best, !is_rival, !designs[d].assessment.is_pareto_optimal,
+                      std::fabs(designs[d].costs.spending() - designs[best].costs.spending()));
   });
-  numbers.resize(std::min(numbers.size(), kMostCompared));
-  return numbers;
+  indices.resize(std::min(indices.size(), kMaxComparedDesigns));
+  return indices;
 }
 
-/// The interval of paired blocks knows nothing of outages that were not seen, as the intervals of
-/// the two designs do. Common failures cancel at most the doubt that both designs have.
-Estimate with_unseen(const Difference& d) {
+/// Widens a paired confidence interval to allow for unobserved outages, as each design's own
+/// interval does. Common random numbers cancel only the uncertainty that both designs share.
+Estimate widen_for_unobserved(const DesignDifference& d) {
   Estimate wider = d.difference;
-  const double upwards = (d.other.high - d.other.value) - (d.first.high - d.first.value);
-  if (std::isnan(upwards)) return wider;
-  wider.high = std::max(wider.high, wider.value + upwards);
-  wider.low = std::min(wider.low, wider.value + upwards);
+  const double extra_upper_width =
+      (d.alternative.high - d.alternative.value) - (d.baseline.high - d.baseline.value);
+  if (std::isnan(extra_upper_width)) return wider;
+  wider.high = std::max(wider.high, wider.value + extra_upper_width);
+  wider.low = std::min(wider.low, wider.value + extra_upper_width);
   return wider;
 }
 
-void take_comparison(const Purchase& purchase, ComparedDesign compared, Candidate& design) {
+void apply_comparison(const PurchaseAnalysis& purchase, ComparedDesign compared,
+                      CandidateDesign& design) {
   const CompiledDesign& compiled = *design.compiled;
   const RunsSummary& summary = compared.outcome.summary;
-  PlannedDesign& planned = design.planned;
-  design.is_compared = true;
-  planned.runs = summary.runs;
-  planned.estimates = std::move(compared.estimates);
-  planned.objectives = judged_objectives(purchase.asked, compiled, summary, planned.estimates);
-  account_for(purchase, design);
-  for (const Difference& d : compared.differences) {
-    if (d.measure == Compared::unavailability && d.service == purchase.service) {
-      design.more_down_s = map_rising(with_unseen(d), [](double share) { return share * kYear_s; });
-    } else if (d.measure == Compared::cost_per_year) {
-      design.more_cost =
-          map_rising(with_unseen(d), [&](double x) { return x * purchase.lifetime_s / kYear_s; });
+  DesignAssessment& assessment = design.assessment;
+  design.is_in_comparison = true;
+  assessment.runs = summary.runs;
+  assessment.estimates = std::move(compared.estimates);
+  assessment.objectives =
+      evaluate_objectives(purchase.plan_settings, compiled, summary, assessment.estimates);
+  compute_costs_and_compliance(purchase, design);
+  for (const DesignDifference& d : compared.differences) {
+    if (d.measure == ComparedMeasure::unavailability && d.service == purchase.service) {
+      design.extra_downtime_s =
+          map_increasing(widen_for_unobserved(d), [](double share) { return share * kYear_s; });
+    } else if (d.measure == ComparedMeasure::cost_per_year) {
+      design.extra_cost = map_increasing(
+          widen_for_unobserved(d), [&](double x) { return x * purchase.lifetime_s / kYear_s; });
     }
   }
 }
 
-/// A plan is wrong as seldom as its confidence says. The report must not repeat such an answer.
-bool contradicts_plan(const Purchase& purchase, const Candidate& chosen) {
+/// True if the comparison refutes the plan's choice, which is wrong with probability 1 -
+/// confidence.
+bool contradicts_plan(const PurchaseAnalysis& purchase, const CandidateDesign& chosen) {
   const double tolerance = purchase.cost_tolerance * purchase.lifetime_s / kYear_s;
-  return is_beyond_allowance(purchase, chosen) ||
-         std::ranges::any_of(purchase.designs, [&](const Candidate& other) {
-           return other.is_compared && other.fitness == Fitness::meets &&
-                  other.more_cost.high < -tolerance;
+  return exceeds_downtime_budget(purchase, chosen) ||
+         std::ranges::any_of(purchase.designs, [&](const CandidateDesign& other) {
+           return other.is_in_comparison && other.compliance == Compliance::meets &&
+                  other.extra_cost.high < -tolerance;
          });
 }
 
 }  // namespace
 
-void compare_candidates(Purchase& purchase, const PurchaseWork& work) {
-  if (!purchase.lead || is_stopped(work)) return;
-  const Candidate& lead = purchase.designs[*purchase.lead];
-  const std::vector<std::size_t> numbers = designs_to_compare(purchase, *purchase.lead);
-  std::vector<Design> designs;
-  double of_a_run_s = 0.0;
-  for (const std::size_t d : numbers) {
+void compare_candidates(PurchaseAnalysis& purchase, const PurchaseOptions& options) {
+  if (!purchase.best_design || is_interrupted(options)) return;
+  const CandidateDesign& best = purchase.designs[*purchase.best_design];
+  const std::vector<std::size_t> indices = designs_to_compare(purchase, *purchase.best_design);
+  std::vector<DesignToCompare> designs;
+  double effort_per_run_s = 0.0;
+  for (const std::size_t d : indices) {
     const CompiledDesign& compiled = *purchase.designs[d].compiled;
     designs.push_back({{}, compiled.system.get(), compiled.topology.get()});
-    of_a_run_s += effort_of_a_run_s(compiled, work);
+    effort_per_run_s += measure_effort_per_run_s(compiled, options);
   }
-  const double most = std::min(kMostYearsCompared * std::min(1.0, kYear_s / purchase.horizon_s),
-                               static_cast<double>(purchase.asked.runs_at_most));
-  // The figures of the lead are no less sharp than in the plan, if a few times the effort does it.
-  const std::uint64_t runs = std::max(
-      runs_within(kEffortOfComparison_s, of_a_run_s, most),
-      runs_within(5 * kEffortOfComparison_s, of_a_run_s, static_cast<double>(lead.planned.runs)));
-  Campaign campaign = fixed_campaign(*lead.compiled, runs, work);
-  // Rare-event sampling follows where the plan needed it for the lead: as much, but ten blocks at
-  // least.
-  for (const ServiceEstimates& s : lead.planned.estimates.services) {
-    if (s.runs_with_copies == 0) continue;
+  const double max_runs = std::min(kMaxComparedYears * std::min(1.0, kYear_s / purchase.horizon_s),
+                                   static_cast<double>(purchase.plan_settings.max_runs));
+  // Give the best design at least as many runs as in the plan, if five times the effort suffices.
+  const std::uint64_t runs =
+      std::max(runs_within_effort(kComparisonEffort_s, effort_per_run_s, max_runs),
+               runs_within_effort(5 * kComparisonEffort_s, effort_per_run_s,
+                                  static_cast<double>(best.assessment.runs)));
+  Campaign campaign = make_fixed_campaign(*best.compiled, runs, options);
+  // If the plan used rare-event sampling for the best design, use as many blocks, and at least ten.
+  for (const ServiceEstimates& s : best.assessment.estimates.services) {
+    if (s.runs_with_branches == 0) continue;
     campaign.sampling = Sampling::with_rare_events;
-    campaign.branch_blocks = std::max<std::uint64_t>(s.runs_with_copies / kRunsPerBlock, 10);
+    campaign.branch_blocks = std::max<std::uint64_t>(s.runs_with_branches / kRunsPerBlock, 10);
   }
-  Comparison comparison = compare(designs, campaign, [&](double share) {
-    if (work.progress) work.progress(PurchaseWork::Stage::comparison, share);
+  Comparison comparison = compare_designs(designs, campaign, [&](double share) {
+    if (options.progress) options.progress(PurchaseOptions::Stage::comparison, share);
   });
-  if (is_stopped(work)) return;
-  purchase.runs_compared = runs;
-  for (std::size_t i = 0; i < numbers.size(); ++i) {
-    Candidate& design = purchase.designs[numbers[i]];
-    // A design without any price has no difference of costs from the comparison.
-    const bool has_costs = comparison.designs[i].estimates.costs && lead.planned.estimates.costs;
-    take_comparison(purchase, std::move(comparison.designs[i]), design);
+  if (is_interrupted(options)) return;
+  purchase.comparison_runs = runs;
+  for (std::size_t i = 0; i < indices.size(); ++i) {
+    CandidateDesign& design = purchase.designs[indices[i]];
+    // The comparison yields a cost difference only if both designs have prices.
+    const bool has_costs = comparison.designs[i].estimates.costs && best.assessment.estimates.costs;
+    apply_comparison(purchase, std::move(comparison.designs[i]), design);
     if (has_costs) continue;
-    const Estimate& own = design.costs.all;
-    const Estimate& other = lead.costs.all;
-    design.more_cost = {own.value - other.value, own.low - other.high, own.high - other.low};
+    const Estimate& design_cost = design.costs.total;
+    const Estimate& best_cost = best.costs.total;
+    design.extra_cost = {design_cost.value - best_cost.value, design_cost.low - best_cost.high,
+                         design_cost.high - best_cost.low};
   }
-  weigh_against_lead(purchase);
-  if (purchase.chosen && contradicts_plan(purchase, lead)) purchase.sure = false;
+  compare_with_best(purchase);
+  if (purchase.chosen && contradicts_plan(purchase, best)) purchase.is_conclusive = false;
 }
 
 }  // namespace nines

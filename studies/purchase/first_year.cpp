@@ -1,4 +1,4 @@
-// What the growth of the load costs: the plan again, for the first year alone.
+// Shows what load growth costs, by repeating the plan with a horizon of one year.
 #include <algorithm>
 
 #include "studies/purchase/purchase.hpp"
@@ -8,52 +8,55 @@
 namespace nines {
 namespace {
 
-constexpr int kMostSmallerCounts = 32;
+constexpr int kMaxSmallerCounts = 32;
 
-/// Adds the chosen design with fewer parts, where the study counts parts: its own counts were
-/// picked for the whole lifetime.
-void add_smaller_counts(Study& study, const Candidate& chosen) {
-  const auto counted =
-      std::ranges::find(chosen.options, DesignOption::Kind::count, &DesignOption::kind);
-  if (counted == chosen.options.end()) return;
-  const auto factor = std::ranges::find(study.factors, counted->factor, &Factor::name);
-  StudyDesign design = study.designs[chosen.planned.number];
+/// Adds variants of the chosen design with fewer components, if the study has a `count` factor. The
+/// study's own levels were picked for the whole lifetime, so they may all be too large.
+void add_smaller_counts(Study& study, const CandidateDesign& chosen) {
+  const auto count_setting =
+      std::ranges::find(chosen.factor_settings, FactorSetting::Kind::count, &FactorSetting::kind);
+  if (count_setting == chosen.factor_settings.end()) return;
+  const auto factor = std::ranges::find(study.factors, count_setting->factor, &Factor::name);
+  StudyDesign design = study.designs[chosen.assessment.index];
   std::optional<std::size_t>& level =
       design.levels[static_cast<std::size_t>(factor - study.factors.begin())];
-  const Level own = factor->levels[level.value_or(0)];
-  const auto most = static_cast<int>(own.number.value_or(0.0));
-  for (int count = std::max(1, most - kMostSmallerCounts); count < most; ++count) {
-    if (std::ranges::count(factor->levels, count, &Level::number) > 0) continue;
+  const FactorLevel chosen_level = factor->levels[level.value_or(0)];
+  const auto chosen_count = static_cast<int>(chosen_level.numeric_value.value_or(0.0));
+  for (int count = std::max(1, chosen_count - kMaxSmallerCounts); count < chosen_count; ++count) {
+    if (std::ranges::count(factor->levels, count, &FactorLevel::numeric_value) > 0) continue;
     level = factor->levels.size();
     factor->levels.push_back(
-        level_of_count(own.changes.front().path, std::to_string(count), count));
+        make_count_level(chosen_level.changes.front().path, std::to_string(count), count));
     study.designs.push_back(design);
   }
 }
 
 }  // namespace
 
-void plan_first_year(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work) {
-  if (!purchase.sure || !purchase.chosen || purchase.horizon_s <= kYear_s) return;
-  const Candidate& chosen = purchase.designs[*purchase.chosen];
-  LoadedStudy shorter = loaded;
-  if (!shorter.study || purchase.designs.size() < 2 || !load_grows(*chosen.compiled->topology))
+void plan_first_year(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                     const PurchaseOptions& options) {
+  if (!purchase.is_conclusive || !purchase.chosen || purchase.horizon_s <= kYear_s) return;
+  const CandidateDesign& chosen = purchase.designs[*purchase.chosen];
+  LoadedStudy one_year_study = loaded;
+  if (!one_year_study.study || purchase.designs.size() < 2 ||
+      !has_load_growth(*chosen.compiled->topology))
     return;
-  add_smaller_counts(*shorter.study, chosen);
-  PlanQuestion& question = shorter.study->plan;
-  question.horizon_s = kYear_s;
-  // A year is simulated so much faster than the lifetime.
-  const double as_long = static_cast<double>(purchase.runs_of_plan) * purchase.horizon_s / kYear_s;
-  question.runs_at_most = std::min(question.runs_at_most, static_cast<std::uint64_t>(as_long));
-  CompiledDesigns designs(shorter);
-  PlanLeader leader(designs, nullptr);
-  const std::atomic<bool> never = false;
-  if (!run_on_threads(leader, designs, work.threads,
-                      work.interrupted != nullptr ? *work.interrupted : never))
+  add_smaller_counts(*one_year_study.study, chosen);
+  PlanSettings& settings = one_year_study.study->plan;
+  settings.horizon_s = kYear_s;
+  // One-year runs are shorter, so more of them fit in the simulated time that the plan used.
+  const double equivalent_runs =
+      static_cast<double>(purchase.plan_runs) * purchase.horizon_s / kYear_s;
+  settings.max_runs = std::min(settings.max_runs, static_cast<std::uint64_t>(equivalent_runs));
+  DesignCache designs(one_year_study);
+  PlanScheduler scheduler(designs, nullptr);
+  const std::atomic<bool> never_interrupted = false;
+  if (!run_on_threads(scheduler, designs, options.threads,
+                      options.interrupted != nullptr ? *options.interrupted : never_interrupted))
     return;
-  const PlanResult result = leader.result();
-  if (result.sure && result.chosen && result.chosen != purchase.chosen)
-    purchase.of_first_year = options_of_design(*shorter.study, *result.chosen);
+  const PlanResult result = scheduler.result();
+  if (result.is_conclusive && result.chosen && result.chosen != purchase.chosen)
+    purchase.first_year_choice = factor_settings_of(*one_year_study.study, *result.chosen);
 }
 
 }  // namespace nines

@@ -11,26 +11,26 @@
 namespace nines {
 namespace {
 
-std::optional<double> allowance_of(const PlanQuestion& asked, const std::string& service) {
-  std::optional<double> least_s;
-  for (const Bound& bound : asked.bounds) {
-    const double limit = bound.of(service).limit;
+std::optional<double> downtime_budget_of(const PlanSettings& settings, const std::string& service) {
+  std::optional<double> budget_s;
+  for (const MeasureBound& bound : settings.bounds) {
+    const double limit = bound.for_service(service).limit;
     const bool is_share = bound.measure == "unavailability" && limit < 1.0;
     if (!is_share && bound.measure != "downtime_per_year_s") continue;
     const double limit_s = is_share ? limit * kYear_s : limit;
-    least_s = std::min(least_s.value_or(limit_s), limit_s);
+    budget_s = std::min(budget_s.value_or(limit_s), limit_s);
   }
-  return least_s;
+  return budget_s;
 }
 
-/// How far the worst objective of a design is beyond its limit, as a share of the limit.
-double size_of_miss(const PlannedDesign& design) {
+/// Returns how far the design's worst objective is beyond its limit, as a share of that limit.
+double worst_relative_miss(const DesignAssessment& design) {
   double worst = 0.0;
-  for (const JudgedObjective& o : design.objectives) {
+  for (const ObjectiveResult& o : design.objectives) {
     if (o.mean) {
-      const double by = o.at_least ? o.limit - o.mean->value : o.mean->value - o.limit;
-      const double room = o.at_least && o.limit < 1.0 ? 1.0 - o.limit : o.limit;
-      worst = std::max(worst, by / std::max(room, 1e-300));
+      const double excess = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
+      const double allowed = o.is_minimum && o.limit < 1.0 ? 1.0 - o.limit : o.limit;
+      worst = std::max(worst, excess / std::max(allowed, 1e-300));
     } else if (const std::optional<Estimate> met = o.share_met()) {
       worst = std::max(worst, 1.0 - met->value / o.required_share);
     }
@@ -38,161 +38,169 @@ double size_of_miss(const PlannedDesign& design) {
   return worst;
 }
 
-std::optional<std::size_t> nearest_miss(const std::vector<Candidate>& designs) {
-  const auto rank = [&](std::size_t d) {
-    return std::pair(size_of_miss(designs[d].planned), designs[d].planned.cost_per_year);
+std::optional<std::size_t> nearest_miss(const std::vector<CandidateDesign>& designs) {
+  const auto sort_key = [&](std::size_t d) {
+    return std::pair(worst_relative_miss(designs[d].assessment),
+                     designs[d].assessment.cost_per_year);
   };
   std::optional<std::size_t> nearest;
   for (std::size_t d = 0; d < designs.size(); ++d) {
-    if (designs[d].has_figures() && (!nearest || rank(d) < rank(*nearest))) nearest = d;
+    if (designs[d].has_estimates() && (!nearest || sort_key(d) < sort_key(*nearest))) nearest = d;
   }
   return nearest;
 }
 
-/// Service, allowance, prices and lifetime are those of the lead.
-void take_terms_of(const Candidate& lead, Purchase& purchase) {
-  const System& system = *lead.compiled->system;
-  const std::vector<ServiceEstimates>& services = lead.planned.estimates.services;
-  const auto rank = [&](const ServiceEstimates& s) {
-    const std::optional<double> allowance_s = allowance_of(purchase.asked, s.name);
-    return std::tuple(!s.part_of, allowance_s.has_value(),
-                      s.downtime_per_year_s.value / allowance_s.value_or(1.0));
+/// Sets the service, downtime budget, downtime price and lifetime from the best design.
+void set_service_and_prices(const CandidateDesign& best, PurchaseAnalysis& purchase) {
+  const System& system = *best.compiled->system;
+  const std::vector<ServiceEstimates>& services = best.assessment.estimates.services;
+  const auto sort_key = [&](const ServiceEstimates& s) {
+    const std::optional<double> budget_s = downtime_budget_of(purchase.plan_settings, s.name);
+    return std::tuple(!s.parent, budget_s.has_value(),
+                      s.downtime_per_year_s.value / budget_s.value_or(1.0));
   };
-  const auto worst = std::ranges::max_element(services, {}, rank);
+  const auto worst = std::ranges::max_element(services, {}, sort_key);
   purchase.service = worst->name;
-  purchase.allowance_s = allowance_of(purchase.asked, worst->name);
-  const std::vector<double>& prices = system.costs.downtime_per_s;
-  const double own_per_s = prices[static_cast<std::size_t>(worst - services.begin())];
-  const auto priced = std::ranges::count_if(prices, [](double per_s) { return per_s > 0; });
-  if (priced == (own_per_s > 0 ? 1 : 0)) purchase.price_of_hour = 3600.0 * own_per_s;
-  purchase.is_priced_in_hours = worst->priced_downtime_per_year_s.has_value();
-  purchase.lifetime_s = lead.compiled->topology->costs.lifetime_s;
+  purchase.downtime_budget_s = downtime_budget_of(purchase.plan_settings, worst->name);
+  const std::vector<double>& prices = system.costs.downtime_cost_per_s;
+  const double cost_per_s = prices[static_cast<std::size_t>(worst - services.begin())];
+  const auto priced_services =
+      std::ranges::count_if(prices, [](double per_s) { return per_s > 0; });
+  if (priced_services == (cost_per_s > 0 ? 1 : 0))
+    purchase.downtime_cost_per_h = 3600.0 * cost_per_s;
+  purchase.prices_service_hours_only = worst->priced_downtime_per_year_s.has_value();
+  purchase.lifetime_s = best.compiled->topology->costs.asset_lifetime_s;
 }
 
-void account_for_all(Purchase& purchase) {
-  if (!purchase.lead) return;
-  take_terms_of(purchase.designs[*purchase.lead], purchase);
-  for (Candidate& design : purchase.designs) {
-    if (!design.has_figures()) continue;
+void compute_all_costs(PurchaseAnalysis& purchase) {
+  if (!purchase.best_design) return;
+  set_service_and_prices(purchase.designs[*purchase.best_design], purchase);
+  for (CandidateDesign& design : purchase.designs) {
+    if (!design.has_estimates()) continue;
     const CompiledCosts& costs = design.compiled->system->costs;
-    if (costs.any()) purchase.currency = costs.currency;
+    if (costs.has_prices()) purchase.currency = costs.currency;
     purchase.years_differ = purchase.years_differ || !costs.purchases.empty();
-    account_for(purchase, design);
+    compute_costs_and_compliance(purchase, design);
   }
-  weigh_against_lead(purchase);
+  compare_with_best(purchase);
 }
 
 }  // namespace
 
-std::vector<DesignOption> options_of_design(const Study& study, std::size_t design) {
-  std::vector<DesignOption> options;
+std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t design) {
+  std::vector<FactorSetting> settings;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const std::optional<std::size_t>& at = study.designs[design].levels[f];
-    if (!at) continue;
-    const Level& level = study.factors[f].levels[*at];
-    const bool counts = !level.changes.empty() && !level.changes.front().renamed.empty();
-    options.push_back({study.factors[f].name, level.label,
-                       counts ? DesignOption::Kind::count : DesignOption::Kind::other});
+    const std::optional<std::size_t>& level_index = study.designs[design].levels[f];
+    if (!level_index) continue;
+    const FactorLevel& level = study.factors[f].levels[*level_index];
+    const bool is_count = !level.changes.empty() && !level.changes.front().new_key.empty();
+    settings.push_back({study.factors[f].name, level.label,
+                        is_count ? FactorSetting::Kind::count : FactorSetting::Kind::other});
   }
-  return options;
+  return settings;
 }
 
-const DoubtTrial* Purchase::first_change(const Assumption& assumption) const {
-  // A smaller purchase that would have done matters less than a purchase that is too small.
-  const auto rank = [&](const DoubtTrial& trial) {
-    const bool is_smaller_load = assumption.kind == Assumption::Kind::load && trial.factor < 1.0;
-    return std::pair(is_smaller_load, std::fabs(std::log(trial.factor)));
+const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
+    const InputAssumption& assumption) const {
+  // Rank a smaller load last: having bought too much matters less than having bought too little.
+  const auto sort_key = [&](const SensitivityTrial& trial) {
+    const bool is_smaller_load =
+        assumption.kind == InputAssumption::Kind::load && trial.multiplier < 1.0;
+    return std::pair(is_smaller_load, std::fabs(std::log(trial.multiplier)));
   };
-  const DoubtTrial* first = nullptr;
-  for (const DoubtTrial& trial : assumption.trials) {
-    if (!trial.sure || trial.chosen == chosen) continue;
-    if (first == nullptr || rank(trial) < rank(*first)) first = &trial;
+  const SensitivityTrial* smallest = nullptr;
+  for (const SensitivityTrial& trial : assumption.trials) {
+    if (!trial.is_conclusive || trial.chosen == chosen) continue;
+    if (smallest == nullptr || sort_key(trial) < sort_key(*smallest)) smallest = &trial;
   }
-  return first;
+  return smallest;
 }
 
-Purchase purchase_of(CompiledDesigns& designs, const PlanResult& result) {
+PurchaseAnalysis purchase_from_plan(DesignCache& designs, const PlanResult& result) {
   const Study& study = designs.study();
-  Purchase purchase;
-  purchase.question = study.title.empty() ? study.name : study.title;
-  purchase.subject = designs.title();
+  PurchaseAnalysis purchase;
+  purchase.study_title = study.title.empty() ? study.name : study.title;
+  purchase.topology_title = designs.topology_title();
   purchase.horizon_s = result.horizon.length_s();
-  purchase.years_differ = result.horizon.changes() || result.horizon.has_once();
+  purchase.years_differ =
+      result.horizon.changes_over_time() || result.horizon.has_one_off_in_multi_year_run();
   purchase.seed = study.campaign.seed;
-  purchase.asked = study.plan;
+  purchase.plan_settings = study.plan;
   purchase.cost_tolerance = result.cost_tolerance;
   purchase.chosen = result.chosen;
-  purchase.sure = result.sure;
-  purchase.runs_of_plan = result.runs;
-  purchase.effort_of_plan_s = result.effort_s;
-  for (const PlannedDesign& planned : result.designs) {
-    Candidate design{planned, options_of_design(study, planned.number)};
-    if (planned.runs > 0) design.compiled = designs.get(planned.number);
-    if (planned.verdict == Verdict::misses) design.fitness = Fitness::misses;
+  purchase.is_conclusive = result.is_conclusive;
+  purchase.plan_runs = result.runs;
+  purchase.plan_effort_s = result.effort_s;
+  for (const DesignAssessment& assessment : result.designs) {
+    CandidateDesign design{assessment, factor_settings_of(study, assessment.index)};
+    if (assessment.runs > 0) design.compiled = designs.get(assessment.index);
+    if (assessment.verdict == DesignVerdict::infeasible) design.compliance = Compliance::misses;
     purchase.designs.push_back(std::move(design));
   }
-  purchase.lead = result.chosen ? result.chosen : nearest_miss(purchase.designs);
-  account_for_all(purchase);
+  purchase.best_design = result.chosen ? result.chosen : nearest_miss(purchase.designs);
+  compute_all_costs(purchase);
   return purchase;
 }
 
-Purchase purchase_of_run(std::shared_ptr<const CompiledDesign> design, Estimates estimates,
-                         std::uint64_t runs) {
+PurchaseAnalysis purchase_from_run(std::shared_ptr<const CompiledDesign> design,
+                                   Estimates estimates, std::uint64_t runs) {
   const Topology& topology = *design->topology;
-  Purchase purchase;
-  purchase.question = topology.title.empty() ? topology.name : topology.title;
+  PurchaseAnalysis purchase;
+  purchase.study_title = topology.title.empty() ? topology.name : topology.title;
   purchase.horizon_s = design->campaign.horizon_s;
   PlanHorizon horizon;
-  horizon.consider(topology);
-  horizon.set(purchase.horizon_s);
-  purchase.years_differ = horizon.changes() || horizon.has_once();
+  horizon.add_design(topology);
+  horizon.set_length(purchase.horizon_s);
+  purchase.years_differ = horizon.changes_over_time() || horizon.has_one_off_in_multi_year_run();
   purchase.seed = design->campaign.seed;
-  add_bounds_of(topology, 0.0, purchase.asked.bounds);
-  purchase.sure = true;
-  purchase.lead = 0;
-  purchase.runs_compared = runs;
+  add_objective_bounds(topology, 0.0, purchase.plan_settings.bounds);
+  purchase.is_conclusive = true;
+  purchase.best_design = 0;
+  purchase.comparison_runs = runs;
   add_assumptions(topology, purchase.assumptions);
-  Candidate only{.planned = {}, .compiled = std::move(design), .is_compared = true};
-  only.planned.runs = runs;
-  only.planned.estimates = std::move(estimates);
-  for (const ObjectiveEstimate& o : only.planned.estimates.objectives) {
-    const bool is_bound =
-        o.name == "availability" &&
-        std::ranges::count(purchase.asked.bounds, "unavailability", &Bound::measure) > 0;
-    if (status_of(o) == ObjectiveStatus::missed_by_requests) {
-      only.planned.verdict = Verdict::misses;
-      only.planned.missed = "request_availability";
+  CandidateDesign candidate{
+      .assessment = {}, .compiled = std::move(design), .is_in_comparison = true};
+  candidate.assessment.runs = runs;
+  candidate.assessment.estimates = std::move(estimates);
+  for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
+    const bool is_bound = o.name == "availability" &&
+                          std::ranges::count(purchase.plan_settings.bounds, "unavailability",
+                                             &MeasureBound::measure) > 0;
+    if (objective_status(o) == ObjectiveStatus::missed_by_requests) {
+      candidate.assessment.verdict = DesignVerdict::infeasible;
+      candidate.assessment.missed_objective = "request_availability";
     }
     if (is_bound) continue;
-    JudgedObjective judged{o.name, o.target, false, std::nullopt, std::nullopt};
-    if (!o.met_on_average) judged.years_met = o.met;
-    if (o.met_on_average == false) only.planned.missed = o.name;
-    only.planned.objectives.push_back(std::move(judged));
+    ObjectiveResult result{o.name, o.target, false, std::nullopt, std::nullopt};
+    if (!o.is_met_on_average) result.share_of_years_met = o.met_probability;
+    if (o.is_met_on_average == false) candidate.assessment.missed_objective = o.name;
+    candidate.assessment.objectives.push_back(std::move(result));
   }
-  purchase.designs.push_back(std::move(only));
-  account_for_all(purchase);
+  purchase.designs.push_back(std::move(candidate));
+  compute_all_costs(purchase);
   return purchase;
 }
 
-void defend(Purchase& purchase, const LoadedStudy& loaded, const PurchaseWork& work) {
-  compare_candidates(purchase, work);
-  follow_years(purchase, work);
-  plan_first_year(purchase, loaded, work);
-  try_doubts(purchase, loaded, work);
+void add_all_evidence(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                      const PurchaseOptions& options) {
+  compare_candidates(purchase, options);
+  simulate_years(purchase, options);
+  plan_first_year(purchase, loaded, options);
+  test_sensitivity(purchase, loaded, options);
 }
 
-Purchase plan_purchase(const LoadedStudy& loaded, const PurchaseWork& work) {
-  const std::atomic<bool> never = false;
-  CompiledDesigns designs(loaded);
-  PlanLeader leader(designs, [&](const PlanLeader::Progress& p) {
-    if (!work.progress) return;
-    work.progress(PurchaseWork::Stage::plan,
-                  1.0 - static_cast<double>(p.open) / static_cast<double>(p.designs));
+PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded, const PurchaseOptions& options) {
+  const std::atomic<bool> never_interrupted = false;
+  DesignCache designs(loaded);
+  PlanScheduler scheduler(designs, [&](const PlanScheduler::PlanProgress& p) {
+    if (!options.progress) return;
+    options.progress(PurchaseOptions::Stage::plan, 1.0 - static_cast<double>(p.contenders) /
+                                                             static_cast<double>(p.total_designs));
   });
-  run_on_threads(leader, designs, work.threads,
-                 work.interrupted != nullptr ? *work.interrupted : never);
-  Purchase purchase = purchase_of(designs, leader.result());
-  defend(purchase, loaded, work);
+  run_on_threads(scheduler, designs, options.threads,
+                 options.interrupted != nullptr ? *options.interrupted : never_interrupted);
+  PurchaseAnalysis purchase = purchase_from_plan(designs, scheduler.result());
+  add_all_evidence(purchase, loaded, options);
   return purchase;
 }
 

@@ -1,164 +1,186 @@
-// The years of a design one by one. A run of fewer years is the beginning of a longer run with the
-// same number, so that runs of 1, 2, … years, subtracted, tell each year of each run.
+// Estimates each year of a design's lifetime. A short run is a prefix of the longer run with the
+// same index, so the differences between runs of 1, 2, … years give each year of each run.
 #include <algorithm>
 #include <cmath>
 
-#include "studies/purchase/more_runs.hpp"
+#include "studies/purchase/run_budget.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kEffortOfYears_s = 3.0;  // of each design
-constexpr double kMostRunsFollowed = 50'000.0;
-constexpr double kMostYearsFollowed = 50.0;
+constexpr double kEffortPerDesign_s = 3.0;  // estimated CPU time
+constexpr double kMaxYearlyRuns = 50'000.0;
+constexpr double kMaxSimulatedYears = 50.0;
 
-/// What the runs say from their start to some time.
-struct RunsUntil {
-  std::vector<double> down_s;  ///< by run
-  std::vector<double> longest_s;
-  double paid = 0.0;
-  double lost = 0.0;
+/// The results of a set of runs, from time 0 to some end time.
+struct CumulativeResults {
+  std::vector<double> downtime_s;  ///< this and the next are indexed by run
+  std::vector<double> longest_outage_s;
+  double mean_spending = 0.0;
+  double mean_losses = 0.0;
 };
 
-class YearFollower {
+class YearlySimulator {
  public:
-  YearFollower(const Purchase& purchase, const Candidate& design, const PurchaseWork& work)
+  YearlySimulator(const PurchaseAnalysis& purchase, const CandidateDesign& design,
+                  const PurchaseOptions& options)
       : purchase_(purchase),
         design_(*design.compiled),
-        work_(work),
-        parts_(std::max(1.0, std::floor(purchase.horizon_s / kYear_s + 1e-9))),
-        of_a_run_s_(effort_of_a_run_s(design_, work)) {}
+        options_(options),
+        year_count_(std::max(1.0, std::floor(purchase.horizon_s / kYear_s + 1e-9))),
+        effort_per_run_s_(measure_effort_per_run_s(design_, options)) {}
 
-  /// Of years that differ. Empty: they are too many, or the work was interrupted.
-  std::vector<PurchaseYear> each_year(std::optional<RunsUntil>& whole) const {
-    if (parts_ > kMostYearsFollowed) return {};
-    const std::uint64_t runs = runs_for(0.5 * (parts_ + 1.0));
+  /// Returns one entry per year, or none if interrupted or if there are too many years.
+  std::vector<PurchaseYear> simulate_each_year(
+      std::optional<CumulativeResults>& full_horizon) const {
+    if (year_count_ > kMaxSimulatedYears) return {};
+    const std::uint64_t runs = affordable_runs(0.5 * (year_count_ + 1.0));
     std::vector<PurchaseYear> years;
-    RunsUntil before{std::vector<double>(runs), {}};
-    while (static_cast<double>(years.size()) < parts_) {
-      const double share = static_cast<double>(years.size() + 1) / parts_;
-      std::optional<RunsUntil> until = runs_until(share * purchase_.horizon_s, runs);
-      if (!until) return {};
-      std::vector<double> down_s = until->down_s;
+    CumulativeResults previous{std::vector<double>(runs), {}};
+    while (static_cast<double>(years.size()) < year_count_) {
+      const double share = static_cast<double>(years.size() + 1) / year_count_;
+      std::optional<CumulativeResults> cumulative =
+          simulate_until(share * purchase_.horizon_s, runs);
+      if (!cumulative) return {};
+      std::vector<double> downtime_s = cumulative->downtime_s;
       for (std::size_t r = 0; r < runs; ++r)
-        down_s[r] = std::max(0.0, down_s[r] - before.down_s[r]);
-      years.push_back({until->paid - before.paid, std::max(0.0, until->lost - before.lost),
-                       mean_of(down_s), odds_of(down_s, purchase_.horizon_s / parts_)});
-      before = std::move(*until);
-      if (work_.progress) work_.progress(PurchaseWork::Stage::years, share);
+        downtime_s[r] = std::max(0.0, downtime_s[r] - previous.downtime_s[r]);
+      years.push_back({cumulative->mean_spending - previous.mean_spending,
+                       std::max(0.0, cumulative->mean_losses - previous.mean_losses),
+                       estimate_mean_downtime(downtime_s),
+                       classify_years(downtime_s, purchase_.horizon_s / year_count_)});
+      previous = std::move(*cumulative);
+      if (options_.progress) options_.progress(PurchaseOptions::Stage::years, share);
     }
-    whole = std::move(before);
+    full_horizon = std::move(previous);
     return years;
   }
 
-  std::optional<RunsUntil> runs_of(double length_s) const {
-    return runs_until(length_s, runs_for(length_s / purchase_.horizon_s));
+  std::optional<CumulativeResults> simulate_period(double length_s) const {
+    return simulate_until(length_s, affordable_runs(length_s / purchase_.horizon_s));
   }
 
-  YearOdds odds_of(const std::vector<double>& down_s, double length_s) const {
-    const double allowed_s = purchase_.allowance_s.value_or(kYear_s) * length_s / kYear_s;
-    const Estimate above = share_above(down_s, allowed_s);
-    const Estimate not_calm = share_above(down_s, std::min(kCalmYear_s, allowed_s));
-    const auto runs = static_cast<double>(down_s.size());
-    return {map_falling(not_calm, [](double x) { return 1.0 - x; }),
-            share(std::round((not_calm.value - above.value) * runs), runs, confidence()), above};
+  YearProbabilities classify_years(const std::vector<double>& downtime_s, double length_s) const {
+    const double budget_s = purchase_.downtime_budget_s.value_or(kYear_s) * length_s / kYear_s;
+    const Estimate over_budget = share_above(downtime_s, budget_s);
+    const Estimate not_quiet = share_above(downtime_s, std::min(kQuietYearDowntime_s, budget_s));
+    const auto runs = static_cast<double>(downtime_s.size());
+    return {map_decreasing(not_quiet, [](double x) { return 1.0 - x; }),
+            estimate_proportion(std::round((not_quiet.value - over_budget.value) * runs), runs,
+                                confidence()),
+            over_budget};
   }
 
   Estimate share_above(const std::vector<double>& values, double limit) const {
-    const auto above = std::ranges::count_if(values, [&](double x) { return x > limit; });
-    return share(static_cast<double>(above), static_cast<double>(values.size()), confidence());
+    const auto count_above = std::ranges::count_if(values, [&](double x) { return x > limit; });
+    return estimate_proportion(static_cast<double>(count_above), static_cast<double>(values.size()),
+                               confidence());
   }
 
  private:
   double confidence() const { return design_.campaign.confidence; }
-  /// `horizons`: how many times the length of a run of the plan each number is simulated for.
-  std::uint64_t runs_for(double horizons) const {
-    const double as_compared =
-        static_cast<double>(purchase_.runs_compared) / std::min(1.0, horizons);
-    return runs_within(kEffortOfYears_s, of_a_run_s_ * horizons,
-                       std::min(kMostRunsFollowed, as_compared));
+  /// Returns the number of runs to make if each is simulated for `horizons` times the plan's
+  /// horizon.
+  std::uint64_t affordable_runs(double horizons) const {
+    const double comparison_equivalent =
+        static_cast<double>(purchase_.comparison_runs) / std::min(1.0, horizons);
+    return runs_within_effort(kEffortPerDesign_s, effort_per_run_s_ * horizons,
+                              std::min(kMaxYearlyRuns, comparison_equivalent));
   }
 
-  Estimate mean_of(const std::vector<double>& down_s) const {
+  Estimate estimate_mean_downtime(const std::vector<double>& downtime_s) const {
     PairSums sums;
-    for (const double one_s : down_s) {
-      if (one_s > 1e-6) sums.add(one_s, 0.0);
+    for (const double run_downtime_s : downtime_s) {
+      if (run_downtime_s > 1e-6) sums.add(run_downtime_s, 0.0);
     }
-    const double unseen_s = std::min(design_.system->longest_mean_repair_s, kYear_s);
-    if (sums.added == 0) return {0.0, 0.0, rate_of_none(down_s.size(), confidence()) * unseen_s};
-    return mean_over_runs(sums.x, sums.xx, sums.largest_x, sums.added, down_s.size(), confidence());
+    const double assumed_outage_s = std::min(design_.system->longest_mean_repair_s, kYear_s);
+    if (sums.runs_added == 0)
+      return {0.0, 0.0, zero_event_upper_bound(downtime_s.size(), confidence()) * assumed_outage_s};
+    return estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, downtime_s.size(),
+                         confidence());
   }
 
-  /// None: the work was interrupted.
-  std::optional<RunsUntil> runs_until(double length_s, std::uint64_t runs) const {
-    Campaign campaign = fixed_campaign(design_, runs, work_);
+  /// Simulates `runs` runs of length `length_s`. Returns nullopt if interrupted.
+  std::optional<CumulativeResults> simulate_until(double length_s, std::uint64_t runs) const {
+    Campaign campaign = make_fixed_campaign(design_, runs, options_);
     campaign.horizon_s = length_s;
-    campaign.questions.each_run = true;
-    campaign.questions.part_s = 0.0;
-    campaign.questions.at_s.clear();
+    campaign.measure_options.record_each_run = true;
+    campaign.measure_options.period_s = 0.0;
+    campaign.measure_options.sample_times_s.clear();
     const System& system = *design_.system;
     const RunsSummary summary = run_campaign(system, campaign).summary;
     if (summary.runs < runs) return std::nullopt;
-    RunsUntil until{std::vector<double>(runs), std::vector<double>(runs)};
+    CumulativeResults cumulative{std::vector<double>(runs), std::vector<double>(runs)};
     for (const RunOutcome& run : summary.outcomes) {
       if (system.services[run.service].name != purchase_.service) continue;
-      until.down_s.at(run.run) = run.downtime_s;
-      until.longest_s.at(run.run) = run.longest_s;
+      cumulative.downtime_s.at(run.run) = run.downtime_s;
+      cumulative.longest_outage_s.at(run.run) = run.longest_outage_s;
     }
     const CostSummary& costs = summary.costs;
     const auto count = static_cast<double>(runs);
-    until.lost = (costs.downtime.x + costs.lost.x) / count;
-    // The runs spread a purchase over the lifetime; here it counts whole when it is made.
-    const double bought_per_s = system.costs.capital_per_s + costs.all.y / summary.observed_s;
-    until.paid = bought_per_s * design_.topology->costs.lifetime_s +
-                 system.costs.running_per_s * length_s + (costs.all.x - costs.all.y) / count -
-                 until.lost;
-    return until;
+    cumulative.mean_losses = (costs.downtime.x + costs.lost_writes.x) / count;
+    // The runs amortise capital costs over the lifetime; here they count in full at purchase.
+    const double capital_per_s = system.costs.capital_per_s + costs.total.y / summary.observed_s;
+    cumulative.mean_spending = capital_per_s * design_.topology->costs.asset_lifetime_s +
+                               system.costs.running_per_s * length_s +
+                               (costs.total.x - costs.total.y) / count - cumulative.mean_losses;
+    return cumulative;
   }
 
-  const Purchase& purchase_;
+  const PurchaseAnalysis& purchase_;
   const CompiledDesign& design_;
-  const PurchaseWork& work_;
-  double parts_;
-  double of_a_run_s_;
+  const PurchaseOptions& options_;
+  double year_count_;
+  double effort_per_run_s_;
 };
 
-LongOutages follow_design(const Purchase& purchase, Candidate& design, const PurchaseWork& work) {
-  const YearFollower follower(purchase, design, work);
-  const double limit_s =
-      design.compiled->campaign.questions.of(purchase.service).rto_s.value_or(3600.0);
-  LongOutages outages{limit_s, std::nullopt, std::nullopt};
+LongOutageRisk simulate_design_years(const PurchaseAnalysis& purchase, CandidateDesign& design,
+                                     const PurchaseOptions& options) {
+  const YearlySimulator simulator(purchase, design, options);
+  const double threshold_s =
+      design.compiled->campaign.measure_options.objectives_for(purchase.service)
+          .rto_s.value_or(3600.0);
+  LongOutageRisk risk{threshold_s, std::nullopt, std::nullopt};
   const bool is_lifetime = purchase.horizon_s == purchase.lifetime_s;
-  std::optional<RunsUntil> whole;
+  std::optional<CumulativeResults> full_horizon;
   if (purchase.years_differ) {
-    design.years = follower.each_year(whole);
-  } else if (const std::optional<RunsUntil> year = follower.runs_of(kYear_s)) {
-    for (PurchaseYear& each : design.years) each.odds = follower.odds_of(year->down_s, kYear_s);
-    outages.in_a_year = follower.share_above(year->longest_s, limit_s);
-    const bool is_asked = design.planned.number == purchase.lead && purchase.horizon_s > kYear_s;
-    if (is_lifetime && is_asked) whole = follower.runs_of(purchase.lifetime_s);
+    design.years = simulator.simulate_each_year(full_horizon);
+  } else if (const std::optional<CumulativeResults> year = simulator.simulate_period(kYear_s)) {
+    for (PurchaseYear& forecast : design.years)
+      forecast.probabilities = simulator.classify_years(year->downtime_s, kYear_s);
+    risk.probability_per_year = simulator.share_above(year->longest_outage_s, threshold_s);
+    const bool needs_lifetime_risk =
+        design.assessment.index == purchase.best_design && purchase.horizon_s > kYear_s;
+    if (is_lifetime && needs_lifetime_risk)
+      full_horizon = simulator.simulate_period(purchase.lifetime_s);
   }
-  if (whole && is_lifetime)
-    outages.in_the_lifetime = follower.share_above(whole->longest_s, limit_s);
-  return outages;
+  if (full_horizon && is_lifetime)
+    risk.probability_per_lifetime =
+        simulator.share_above(full_horizon->longest_outage_s, threshold_s);
+  return risk;
 }
 
 }  // namespace
 
-void follow_years(Purchase& purchase, const PurchaseWork& work) {
-  if (!purchase.lead || is_stopped(work) || purchase.horizon_s < kYear_s - 1.0) return;
-  purchase.long_outages = follow_design(purchase, purchase.designs[*purchase.lead], work);
-  if (purchase.runner_up) follow_design(purchase, purchase.designs[*purchase.runner_up], work);
+void simulate_years(PurchaseAnalysis& purchase, const PurchaseOptions& options) {
+  if (!purchase.best_design || is_interrupted(options) || purchase.horizon_s < kYear_s - 1.0)
+    return;
+  purchase.long_outage_risk =
+      simulate_design_years(purchase, purchase.designs[*purchase.best_design], options);
+  if (purchase.runner_up)
+    simulate_design_years(purchase, purchase.designs[*purchase.runner_up], options);
   if (!purchase.years_differ || !purchase.chosen) return;
-  // The mean of the nearest design that is too small may hide one bad year.
-  Candidate* nearest = nullptr;
-  for (Candidate& design : purchase.designs) {
-    const bool is_cheaper = design.costs.paid() < purchase.designs[*purchase.lead].costs.paid();
-    if (!design.has_figures() || design.fitness != Fitness::misses || !is_cheaper) continue;
-    if (nearest == nullptr || design.down_s.value < nearest->down_s.value) nearest = &design;
+  // Also simulate the most available cheaper design that misses: its mean may hide one bad year.
+  CandidateDesign* nearest = nullptr;
+  for (CandidateDesign& design : purchase.designs) {
+    const bool is_cheaper =
+        design.costs.spending() < purchase.designs[*purchase.best_design].costs.spending();
+    if (!design.has_estimates() || design.compliance != Compliance::misses || !is_cheaper) continue;
+    if (nearest == nullptr || design.downtime_per_year_s.value < nearest->downtime_per_year_s.value)
+      nearest = &design;
   }
-  if (nearest != nullptr) follow_design(purchase, *nearest, work);
+  if (nearest != nullptr) simulate_design_years(purchase, *nearest, options);
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// nines in Python: load a topology, change it, run and solve it, with outcomes as NumPy sees them.
-// The figures are those of the command line, digit for digit.
+// The Python module: load, change, simulate and solve a topology, with results as NumPy arrays. The
+// numbers are identical to those of the command line.
 #include <algorithm>
 #include <atomic>
 #include <future>
@@ -10,63 +10,63 @@
 #include <pybind11/pybind11.h>
 #include <pybind11/stl.h>
 
-#include "studies/estimate/figures.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/named_estimates.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/factor.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/loading/load.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace py = pybind11;
 
 namespace nines::python {
 namespace {
 
-/// Works in another thread while this one listens for Ctrl-C.
+/// Runs `work` in another thread while this one watches for Ctrl-C.
 template <class Work>
-auto interruptible(const Work& work) {
+auto run_interruptibly(const Work& work) {
   std::atomic<bool> interrupted = false;
-  const py::gil_scoped_release others_may_run;
+  const py::gil_scoped_release release_gil;
   auto result = std::async(std::launch::async, [&] { return work(interrupted); });
-  bool asked = false;
+  bool signal_received = false;
   while (result.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready) {
-    const py::gil_scoped_acquire python;
-    if (!asked && PyErr_CheckSignals() != 0) asked = interrupted = true;
+    const py::gil_scoped_acquire acquire_gil;
+    if (!signal_received && PyErr_CheckSignals() != 0) signal_received = interrupted = true;
   }
-  if (!asked) return result.get();
+  if (!signal_received) return result.get();
   try {
     result.get();
-  } catch (const Interrupted&) {  // as asked
+  } catch (const Interrupted&) {  // expected after Ctrl-C
   }
-  const py::gil_scoped_acquire python;
+  const py::gil_scoped_acquire acquire_gil;
   throw py::error_already_set();
 }
 
-double seconds(const py::object& time, const char* name) {
+double to_seconds(const py::object& time, const char* name) {
   if (!py::isinstance<py::str>(time)) return time.cast<double>();
   const auto text = time.cast<std::string>();
-  const Parsed<double> parsed = parse_quantity(text, Dimension::duration);
+  const ParseResult<double> parsed = parse_quantity(text, Dimension::duration);
   if (parsed.value) return *parsed.value;
   throw std::invalid_argument(
       fmt::format("{} is \"{}\"; expected seconds, or a duration such as \"1y\"", name, text));
 }
 
-/// A value of Python's as it would stand in the document.
-Node node_of(const py::handle& value) {
-  Node node;
+/// Converts a Python value to the equivalent YAML value.
+YamlValue to_yaml(const py::handle& value) {
+  YamlValue node;
   if (py::isinstance<py::dict>(value)) {
-    node.kind = Node::Kind::map;
+    node.kind = YamlValue::Kind::map;
     for (const auto& [key, inner] : value.cast<py::dict>()) {
-      node.entries.push_back({node_of(key), node_of(inner)});
+      node.entries.push_back({to_yaml(key), to_yaml(inner)});
     }
   } else if (py::isinstance<py::list>(value) || py::isinstance<py::tuple>(value)) {
-    node.kind = Node::Kind::sequence;
-    for (const py::handle& item : value) node.items.push_back(node_of(item));
+    node.kind = YamlValue::Kind::sequence;
+    for (const py::handle& item : value) node.items.push_back(to_yaml(item));
   } else if (!value.is_none()) {
-    node.kind = Node::Kind::scalar;
+    node.kind = YamlValue::Kind::scalar;
     node.text = py::isinstance<py::bool_>(value) ? (value.cast<bool>() ? "true" : "false")
                                                  : std::string(py::str(value));
   }
@@ -75,56 +75,57 @@ Node node_of(const py::handle& value) {
 
 struct PyResults {
   std::uint64_t runs = 0;
-  std::vector<Figure> figures;
-  std::vector<std::string> services;
+  std::vector<NamedEstimate> estimates;
+  std::vector<std::string> service_names;
   std::vector<RunOutcome> outcomes;
 
-  py::dict of(const std::string& subject) const {
-    py::dict all;
-    for (const Figure& figure : figures) {
-      if (figure.subject == subject) all[py::str(figure.measure)] = figure.estimate;
+  py::dict estimates_for(const std::string& subject) const {
+    py::dict result;
+    for (const NamedEstimate& named : estimates) {
+      if (named.subject == subject) result[py::str(named.measure)] = named.estimate;
     }
-    if (!all.empty()) return all;
+    if (!result.empty()) return result;
     throw py::key_error(fmt::format("no service or group is called '{}'", subject));
   }
 
-  /// Columns, as pandas.DataFrame takes them.
-  py::dict table() const {
+  /// Returns all estimates as a dict of columns, for pandas.DataFrame.
+  py::dict estimates_as_columns() const {
     py::dict table;
-    for (const auto& [column, example] : table_row_of({}).cells) {
+    for (const auto& [column, example] : to_dataframe_row({}).cells) {
       py::list cells;
-      for (const Figure& figure : figures) {
-        const Json cell = table_row_of(figure).json().at(column);
-        cells.append(cell.is_text() ? py::cast(cell.text()) : py::cast(cell.number()));
+      for (const NamedEstimate& named : estimates) {
+        const Json cell = to_dataframe_row(named).to_json().at(column);
+        cells.append(cell.is_string() ? py::cast(cell.as_string()) : py::cast(cell.as_number()));
       }
-      table[py::str(column)] = example.is_text() ? py::object(cells) : py::array(cells);
+      table[py::str(column)] = example.is_string() ? py::object(cells) : py::array(cells);
     }
     return table;
   }
 
-  /// By run, from 0.
-  py::dict outcomes_of(const std::string& service) const {
-    const auto number = std::ranges::find(services, service) - services.begin();
-    std::vector<RunOutcome> own;
-    std::ranges::copy_if(outcomes, std::back_inserter(own),
-                         [&](const RunOutcome& each) { return each.service == number; });
-    if (own.empty()) {
+  /// Returns the outcomes of a service as a dict of arrays, with one entry per run, in run order.
+  py::dict outcomes_as_columns(const std::string& service) const {
+    const auto service_index = std::ranges::find(service_names, service) - service_names.begin();
+    std::vector<RunOutcome> service_outcomes;
+    std::ranges::copy_if(
+        outcomes, std::back_inserter(service_outcomes),
+        [&](const RunOutcome& outcome) { return outcome.service == service_index; });
+    if (service_outcomes.empty()) {
       throw py::key_error(fmt::format(
           "there are no outcomes of '{}'; run(…, outcomes=True) keeps those of services", service));
     }
-    std::ranges::sort(own, {}, &RunOutcome::run);
-    const auto column = [&](auto RunOutcome::*what) {
-      using Value = std::remove_reference_t<decltype(own.front().*what)>;
-      py::array_t<Value> values(static_cast<py::ssize_t>(own.size()));
-      std::transform(own.begin(), own.end(), values.mutable_data(),
-                     [&](const RunOutcome& each) { return each.*what; });
+    std::ranges::sort(service_outcomes, {}, &RunOutcome::run);
+    const auto column = [&](auto RunOutcome::*field) {
+      using Value = std::remove_reference_t<decltype(service_outcomes.front().*field)>;
+      py::array_t<Value> values(static_cast<py::ssize_t>(service_outcomes.size()));
+      std::transform(service_outcomes.begin(), service_outcomes.end(), values.mutable_data(),
+                     [&](const RunOutcome& outcome) { return outcome.*field; });
       return values;
     };
     py::dict table;
     table["run"] = column(&RunOutcome::run);
     table["downtime_s"] = column(&RunOutcome::downtime_s);
     table["outages"] = column(&RunOutcome::outages);
-    table["longest_outage_s"] = column(&RunOutcome::longest_s);
+    table["longest_outage_s"] = column(&RunOutcome::longest_outage_s);
     table["failed_requests"] = column(&RunOutcome::failed_requests);
     return table;
   }
@@ -132,49 +133,52 @@ struct PyResults {
 
 class PyTopology {
  public:
-  explicit PyTopology(Loaded loaded) : loaded_(std::move(loaded)) {
-    if (!loaded_.topology) throw std::invalid_argument(render(loaded_.problems(), loaded_.source));
+  explicit PyTopology(LoadResult loaded) : loaded_(std::move(loaded)) {
+    if (!loaded_.topology)
+      throw std::invalid_argument(format_diagnostics(loaded_.errors_or_warnings(), loaded_.source));
   }
 
-  const Prepared& topology() const { return *loaded_.topology; }
-  std::string warnings() const { return render(loaded_.problems(), loaded_.source); }
+  const PreparedTopology& topology() const { return *loaded_.topology; }
+  std::string warnings() const {
+    return format_diagnostics(loaded_.errors_or_warnings(), loaded_.source);
+  }
 
-  PyTopology change(const py::dict& values) const {
-    Node root = loaded_.root;
+  PyTopology with_changes(const py::dict& values) const {
+    YamlValue root = loaded_.root;
     for (const auto& [key, value] : values) {
       const auto text = key.cast<std::string>();
-      const auto [paths, problem] = find_paths(root, text);
+      const auto [paths, error] = find_paths(root, text);
       if (paths.empty()) {
-        throw std::invalid_argument(problem.message +
-                                    (problem.hint.empty() ? "" : "\nhint: " + problem.hint));
+        throw std::invalid_argument(error.message +
+                                    (error.hint.empty() ? "" : "\nhint: " + error.hint));
       }
-      for (const DocumentPath& path : paths) make_changes({{path.keys, node_of(value), {}}}, root);
+      for (const DocumentPath& path : paths) apply_changes({{path.keys, to_yaml(value), {}}}, root);
     }
     return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.files));
   }
 
   PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
                 double confidence, unsigned threads, bool steady_state, bool outcomes) const {
-    Campaign campaign = campaign_for(topology());
+    Campaign campaign = default_campaign(topology());
     campaign.sampling = runs ? Sampling::fixed : Sampling::as_needed;
     campaign.runs = runs.value_or(campaign.runs);
-    campaign.horizon_s = seconds(horizon, "horizon");
+    campaign.horizon_s = to_seconds(horizon, "horizon");
     campaign.seed = seed;
     campaign.confidence = confidence;
     campaign.threads = threads;
     campaign.steady_state = steady_state;
-    campaign.questions.each_run = outcomes;
+    campaign.measure_options.record_each_run = outcomes;
     if (outcomes && !runs) {
       throw std::invalid_argument("outcomes=True needs a number of runs, such as runs=10000");
     }
-    return interruptible([&](const std::atomic<bool>& interrupted) {
+    return run_interruptibly([&](const std::atomic<bool>& interrupted) {
       campaign.interrupted = &interrupted;
       RunResult result = simulate(topology(), campaign);
       PyResults results;
       results.runs = result.outcome.summary.runs;
-      results.figures = figures_of(result.estimates);
+      results.estimates = flatten_estimates(result.estimates);
       for (const CompiledService& service : topology().system().services) {
-        results.services.push_back(service.name);
+        results.service_names.push_back(service.name);
       }
       results.outcomes = std::move(result.outcome.summary.outcomes);
       return results;
@@ -182,68 +186,70 @@ class PyTopology {
   }
 
   py::dict solve(bool memoryless) const {
-    const Exact exact = interruptible([&](const std::atomic<bool>& interrupted) {
-      const System& system = topology().system(memoryless ? Laws::memoryless : Laws::as_written);
-      for (const LawPtr& law : system.model->laws) {
-        if (!law->goes_by_the_clock() && !system.scripted) continue;
+    const ExactSolution exact = run_interruptibly([&](const std::atomic<bool>& interrupted) {
+      const System& system = topology().system(memoryless ? DistributionForm::memoryless
+                                                          : DistributionForm::as_written);
+      for (const DistributionPtr& distribution : system.model->distributions) {
+        if (!distribution->follows_calendar() && !system.has_scripted_events) continue;
         throw std::invalid_argument(
             "not applicable: something goes by the clock; use run, or memoryless=True");
       }
-      ExactQuestion question;
-      question.interrupted = &interrupted;
-      question.interchangeable = interchangeable(topology(), system);
-      question.apart_if_small = true;
-      return nines::solve(system, question);
+      ExactRequest options;
+      options.interrupted = &interrupted;
+      options.interchangeable_sets = find_interchangeable(topology(), system);
+      options.avoid_lumping_if_small = true;
+      return nines::solve_exact(system, options);
     });
-    py::dict all;
-    const auto add = [&](const auto& measures, const auto& part) {
-      py::dict figures;
+    py::dict result;
+    const auto add = [&](const auto& measures, const auto& subject) {
+      py::dict values;
       for (const auto& measure : measures) {
-        if (measure.exactly == nullptr) continue;
-        const Exactly value = measure.exactly(part);
-        if (value && *value) figures[py::str(std::string(measure.key))] = **value;
+        if (measure.get_exact == nullptr) continue;
+        const ExactValue value = measure.get_exact(subject);
+        if (value && *value) values[py::str(std::string(measure.key))] = **value;
       }
-      for (const FigureEstimate& figure : part.figures) {
-        figures[py::str(std::string(figure.measure->key))] = figure.estimate.value;
+      for (const MeasureEstimate& named : subject.metrics) {
+        values[py::str(std::string(named.measure->key))] = named.estimate.value;
       }
-      all[py::str(part.name)] = figures;
+      result[py::str(subject.name)] = values;
     };
     for (const ExactService& service : exact.services) add(service_measures(), service);
     for (const ExactGroup& group : exact.groups) add(group_measures(), group);
-    return all;
+    return result;
   }
 
-  /// Minimal sets whose failure takes a service down, each with its probability or None.
-  py::list cuts(const std::string& service, std::size_t order) const {
-    std::size_t number = 0;
-    while (!service.empty() && number < topology().services.size() &&
-           topology().services[number].name != service) {
-      ++number;
+  /// Returns the minimal cut sets of a service, each with its probability or None.
+  py::list cut_sets(const std::string& service, std::size_t max_order) const {
+    std::size_t service_index = 0;
+    while (!service.empty() && service_index < topology().services.size() &&
+           topology().services[service_index].name != service) {
+      ++service_index;
     }
-    if (number == topology().services.size()) {
+    if (service_index == topology().services.size()) {
       throw py::key_error(fmt::format("no service is called '{}'", service));
     }
-    const Structure structure = interruptible([&](const std::atomic<bool>&) {
-      StructureQuestion question;
-      question.order = order;
-      return structure_of(topology(), number, question,
-                          simulate_single_failures(topology())[number]);
+    const StructuralAnalysis structure = run_interruptibly([&](const std::atomic<bool>&) {
+      StructureOptions options;
+      options.max_cut_order = max_order;
+      return structure_with_spofs(topology(), service_index, options,
+                                  simulate_single_failures(topology())[service_index]);
     });
-    py::list all;
-    for (std::size_t i = 0; i < structure.cuts.sets.size(); ++i) {
+    py::list sets;
+    for (std::size_t i = 0; i < structure.cut_sets.sets.size(); ++i) {
       py::list names;
-      for (const std::uint32_t element : structure.cuts.sets[i]) {
+      for (const std::uint32_t element : structure.cut_sets.sets[i]) {
         names.append(structure.elements[element].name);
       }
-      const bool known = structure.no_probability.empty();
-      all.append(py::make_tuple(py::tuple(names), known ? py::cast(structure.cut_probability[i])
-                                                        : py::object(py::none())));
+      const bool has_probabilities = structure.no_probability_reasons.empty();
+      sets.append(py::make_tuple(py::tuple(names), has_probabilities
+                                                       ? py::cast(structure.cut_probability[i])
+                                                       : py::object(py::none())));
     }
-    return all;
+    return sets;
   }
 
  private:
-  Loaded loaded_;
+  LoadResult loaded_;
 };
 
 }  // namespace
@@ -265,10 +271,11 @@ PYBIND11_MODULE(nines, m) {
 
   py::class_<PyResults>(m, "Results", "The figures of a simulation.")
       .def_readonly("runs", &PyResults::runs)
-      .def("__getitem__", &PyResults::of, py::arg("subject"),
+      .def("__getitem__", &PyResults::estimates_for, py::arg("subject"),
            "The figures of a service or a group, by measure.")
-      .def("table", &PyResults::table, "All figures as columns, for pandas.DataFrame.")
-      .def("outcomes", &PyResults::outcomes_of, py::arg("service"),
+      .def("table", &PyResults::estimates_as_columns,
+           "All figures as columns, for pandas.DataFrame.")
+      .def("outcomes", &PyResults::outcomes_as_columns, py::arg("service"),
            "What each run has been, as arrays; with run(…, outcomes=True).");
 
   py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated.")
@@ -280,7 +287,7 @@ PYBIND11_MODULE(nines, m) {
                                for (const auto& s : t.topology().services) names.push_back(s.name);
                                return names;
                              })
-      .def("change", &PyTopology::change, py::arg("values"),
+      .def("change", &PyTopology::with_changes, py::arg("values"),
            "Another topology with these values, by path: {'groups.web.need': 3}.")
       .def("run", &PyTopology::run, py::arg("runs") = 10'000, py::arg("horizon") = "1y",
            py::arg("seed") = 1, py::arg("confidence") = 0.95, py::arg("threads") = 0,
@@ -289,12 +296,14 @@ PYBIND11_MODULE(nines, m) {
            "`nines run` does by default, with rare-event sampling.")
       .def("solve", &PyTopology::solve, py::arg("memoryless") = false,
            "The exact figures of the long run, as `nines solve` finds them.")
-      .def("cuts", &PyTopology::cuts, py::arg("service") = "", py::arg("order") = 3,
+      .def("cuts", &PyTopology::cut_sets, py::arg("service") = "", py::arg("order") = 3,
            "Minimal sets of components that take a service down, each with its probability.");
 
   m.def(
       "load",
-      [](const std::string& name) { return PyTopology(load_topology_file(topology_path(name))); },
+      [](const std::string& name) {
+        return PyTopology(load_topology_file(resolve_topology_path(name)));
+      },
       py::arg("path_or_name"), "Reads a file, or a topology of the library.");
   m.def(
       "read",

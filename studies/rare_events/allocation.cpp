@@ -5,53 +5,52 @@
 #include <map>
 #include <utility>
 
-#include "studies/estimate/effort.hpp"
+#include "studies/estimate/cpu_time.hpp"
 
 namespace nines {
 namespace {
 
 // docs/trust/rare-outages.md explains these constants.
-constexpr double kFewestOfAnOnset = 0.02;  // relative to the onset that matters most
-constexpr double kMostBranches = 50.0;     // at one onset or draw
-constexpr double kMostEvenAtAnOnset = 2.0;
-// CPU time of the branches over that of the rest. The pilot is too short to be trusted beyond.
-constexpr double kLeastOnsetEffort = 0.5;
-constexpr double kMostOnsetEffort = 5.0;
-constexpr double kMostRareDrawEffort = 8.0;
-constexpr double kEvenEffort = 0.5;
-constexpr double kBranchesOfAdopter = 100.0;  // times the share of the time that it is impaired
-constexpr double kLeastPriority = 0.1;
-// Branches of one peer group before its sources count as checked.
-constexpr double kBranchesToCheck = 400.0;
-constexpr double kFewestToCheck = 30.0;  // where more would take longer than kCheck_us
-constexpr double kEachPeerToCheck = 3.0;
-constexpr double kCheck_us = 1e5;
-constexpr double kTailsAboveThreshold = 0.2;  // about this share of the tail proposal's draws
+constexpr double kMinRelativeBranches = 0.02;  // relative to the most important onset
+constexpr double kMaxBranchesPerSplit = 50.0;  // mean number at one onset or draw
+constexpr double kMaxCheckBranchesPerOnset = 2.0;
+// CPU time of branches relative to the rest. The pilot is too short to trust beyond these limits.
+constexpr double kMinOnsetCostRatio = 0.5;
+constexpr double kMaxOnsetCostRatio = 5.0;
+constexpr double kMaxRareDrawCostRatio = 8.0;
+constexpr double kCheckCostRatio = 0.5;
+constexpr double kAdopterBranchFactor = 100.0;  // multiplied by the share of time it is impaired
+constexpr double kMinPriority = 0.1;
+// Branches that a peer group needs before its sources count as checked.
+constexpr double kCheckBranchesPerGroup = 400.0;
+constexpr double kMinCheckBranchesPerGroup = 30.0;  // applies if more would exceed kCheckBudget_us
+constexpr double kMinCheckBranchesPerSource = 3.0;
+constexpr double kCheckBudget_us = 1e5;
+constexpr double kProposalShareInTail = 0.2;  // approximate share of proposals above the threshold
 
-/// Divides by the largest value.
-void scale_to_one(std::vector<double>& values) {
-  const double most = values.empty() ? 0.0 : *std::max_element(values.begin(), values.end());
-  for (double& value : values) value = most > 0 ? value / most : 0.0;
+void normalize_by_max(std::vector<double>& values) {
+  const double max_value = values.empty() ? 0.0 : *std::max_element(values.begin(), values.end());
+  for (double& value : values) value = max_value > 0 ? value / max_value : 0.0;
 }
 
-std::vector<double> predicted_harm(const FailureSets& sets, std::uint32_t onsets) {
-  std::vector<double> harm(onsets);
-  for (std::uint32_t i = 0; i < onsets; ++i) harm[i] = sets.follows(i);
-  scale_to_one(harm);
+std::vector<double> predicted_harm(const FailureSets& sets, std::uint32_t onset_count) {
+  std::vector<double> harm(onset_count);
+  for (std::uint32_t i = 0; i < onset_count; ++i) harm[i] = sets.expected_harm(i);
+  normalize_by_max(harm);
   return harm;
 }
 
 }  // namespace
 
-BranchAllocator::BranchAllocator(const System& system, const SourceList& sources,
+BranchAllocator::BranchAllocator(const System& system, const RandomSourceList& sources,
                                  const EpisodeRules& rules)
     : sources_(sources),
       rules_(rules),
-      onsets_(sources.onsets()),
-      guessed_branch_us_(1.0 + 20.0 * effort_of_event_us(system) +
-                         0.005 * static_cast<double>(system.model->slot_count())),
-      strata_(onsets_ + sources.size()),
-      branch_harm_(Harms(system).count()),
+      onset_count_(sources.onset_count()),
+      guessed_branch_cost_us_(1.0 + 20.0 * cpu_per_event_us(system) +
+                              0.005 * static_cast<double>(system.model->slot_count())),
+      strata_(onset_count_ + sources.size()),
+      branch_harm_(HarmIndex(system).count()),
       run_harm_(branch_harm_.size()) {}
 
 void BranchAllocator::add_branch(std::uint32_t stratum, double mean_branches,
@@ -59,114 +58,123 @@ void BranchAllocator::add_branch(std::uint32_t stratum, double mean_branches,
   Stratum& totals = strata_[stratum];
   totals.occurrences += 1.0 / mean_branches;
   totals.cost_us += cost_us / mean_branches;
-  for (const BranchHarm& one : harms) {
+  for (const BranchHarm& entry : harms) {
     totals.sum.resize(run_harm_.size());
     totals.sum_of_squares.resize(run_harm_.size());
-    totals.sum[one.harm] += one.weighted;
-    totals.sum_of_squares[one.harm] += mean_branches * one.weighted * one.weighted;
-    branch_harm_[one.harm] += one.weighted;
+    totals.sum[entry.harm] += entry.weighted_amount;
+    totals.sum_of_squares[entry.harm] +=
+        mean_branches * entry.weighted_amount * entry.weighted_amount;
+    branch_harm_[entry.harm] += entry.weighted_amount;
   }
 }
 
-void BranchAllocator::add_run(const std::vector<double>& amounts, double trunk_cost_us) {
-  runs_ += 1.0;
+void BranchAllocator::add_run(const std::vector<double>& harm_totals, double trunk_cost_us) {
+  run_count_ += 1.0;
   trunk_cost_us_ += trunk_cost_us;
   for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
-    run_harm_[harm].add(amounts[harm] - std::exchange(branch_harm_[harm], 0.0), amounts[harm]);
+    run_harm_[harm].add(harm_totals[harm] - std::exchange(branch_harm_[harm], 0.0),
+                        harm_totals[harm]);
   }
 }
 
 bool BranchAllocator::is_arrival(std::uint32_t stratum) const {
-  return stratum >= onsets_ && sources_[stratum - onsets_].kind == RandomSource::Kind::arrival;
+  return stratum >= onset_count_ &&
+         sources_[stratum - onset_count_].kind == RandomSource::Kind::arrival;
 }
 
-/// Returns the branches per run that an allocation of 1 gives. Returns 0 if none are expected.
+/// Returns how often the stratum occurs per run (1 for an arrival), or 0 if it is not expected to.
 double BranchAllocator::occurrences_per_run(std::uint32_t stratum) const {
   if (is_arrival(stratum)) return 1.0;
-  if (strata_[stratum].occurrences > 0) return strata_[stratum].occurrences / runs_;
-  if (stratum < onsets_) return 0.0;
-  const double per_run = rules_.sources[stratum - onsets_].per_run;
-  switch (sources_[stratum - onsets_].kind) {
-    case RandomSource::Kind::tail:
-      return kTailsAboveThreshold * per_run;
+  if (strata_[stratum].occurrences > 0) return strata_[stratum].occurrences / run_count_;
+  if (stratum < onset_count_) return 0.0;
+  const double draws_per_run = rules_.by_source[stratum - onset_count_].draws_per_run;
+  switch (sources_[stratum - onset_count_].kind) {
+    case RandomSource::Kind::long_tail:
+      return kProposalShareInTail * draws_per_run;
     case RandomSource::Kind::early_failure:
-      return per_run > 0 ? per_run / rules_.sources[stratum - onsets_].per_trigger : 0.0;
+      return draws_per_run > 0
+                 ? draws_per_run / rules_.by_source[stratum - onset_count_].failures_per_trigger
+                 : 0.0;
     default:
-      return per_run;
+      return draws_per_run;
   }
 }
 
 double BranchAllocator::branch_cost_us(std::uint32_t stratum) const {
   const Stratum& totals = strata_[stratum];
-  return totals.occurrences > 0 ? totals.cost_us / totals.occurrences : guessed_branch_us_;
+  return totals.occurrences > 0 ? totals.cost_us / totals.occurrences : guessed_branch_cost_us_;
 }
 
-/// Returns the strata that can occur, grouped. A component that does harm alone has no peers.
+/// Groups the strata that can occur by peer group. A component that does harm alone has no peers.
 std::vector<std::vector<std::uint32_t>> BranchAllocator::peer_groups(
     const FailureSets& sets) const {
-  std::vector<bool> is_alone(sources_.size());
-  for (const FailureMode& mode : sets.modes()) {
-    const std::uint32_t arrival = sources_.arrival_of(mode.slot);
-    if (arrival != kNoSource) is_alone[arrival] = sets.does_harm_alone(mode.part);
+  std::vector<bool> harms_alone(sources_.size());
+  for (const ForcibleFailure& mode : sets.modes()) {
+    const std::uint32_t arrival = sources_.arrival_source(mode.slot);
+    if (arrival != kNoSource) harms_alone[arrival] = sets.does_harm_alone(mode.part);
   }
   const auto group_of = [&](std::uint32_t source) {
-    return is_alone[source] ? sources_.peer_groups() + source : sources_[source].peer_group;
+    return harms_alone[source] ? sources_.peer_group_count() + source : sources_[source].peer_group;
   };
   std::map<std::pair<int, std::uint32_t>, std::vector<std::uint32_t>> groups;
-  for (std::uint32_t onset = 0; onset < onsets_; ++onset) {
+  for (std::uint32_t onset = 0; onset < onset_count_; ++onset) {
     if (strata_[onset].occurrences == 0) continue;
     const bool is_mode = sources_.is_mode(SlotId(onset));
-    const std::uint32_t arrival = is_mode ? sources_.arrival_of(SlotId(onset)) : kNoSource;
-    const bool is_work = !is_mode && onset < sources_.onset_of_part(sources_.components());
+    const std::uint32_t arrival = is_mode ? sources_.arrival_source(SlotId(onset)) : kNoSource;
+    const bool is_maintenance =
+        !is_mode && onset < sources_.onset_of_part(sources_.component_count());
     if (arrival != kNoSource) {
       groups[{0, group_of(arrival)}].push_back(onset);
     } else {
-      groups[{1, is_work ? onsets_ : onset}].push_back(onset);
+      groups[{1, is_maintenance ? onset_count_ : onset}].push_back(onset);
     }
   }
   for (std::uint32_t i = 0; i < sources_.size(); ++i) {
-    const bool occurs = rules_.sources[i].is_rare && occurrences_per_run(onsets_ + i) > 0;
-    if (occurs) groups[{2, group_of(i)}].push_back(onsets_ + i);
+    const bool occurs = rules_.by_source[i].is_rare && occurrences_per_run(onset_count_ + i) > 0;
+    if (occurs) groups[{2, group_of(i)}].push_back(onset_count_ + i);
   }
-  std::vector<std::vector<std::uint32_t>> all;
-  for (auto& [key, strata] : groups) all.push_back(std::move(strata));
-  return all;
+  std::vector<std::vector<std::uint32_t>> result;
+  for (auto& [key, strata] : groups) result.push_back(std::move(strata));
+  return result;
 }
 
-Allocation BranchAllocator::guess(const FailureSets& sets, double trunk_cost_us) const {
-  std::vector<double> branches = predicted_harm(sets, onsets_);
-  // More evenly than the sets suggest: they know nothing of failovers and unlikely outcomes.
-  for (double& each : branches) each = 2.0 * std::sqrt(std::max(each, kFewestOfAnOnset));
+BranchAllocation BranchAllocator::initial_allocation(const FailureSets& sets,
+                                                     double trunk_cost_us) const {
+  std::vector<double> branches = predicted_harm(sets, onset_count_);
+  // The square root evens out the prediction, which ignores failovers and unlikely outcomes.
+  for (double& count : branches) count = 2.0 * std::sqrt(std::max(count, kMinRelativeBranches));
   branches.resize(strata_.size(), 1.0);
   const auto groups = peer_groups(sets);
-  const double of_group =
-      3.0 * trunk_cost_us / guessed_branch_us_ / static_cast<double>(groups.size());
+  const double branches_per_group =
+      3.0 * trunk_cost_us / guessed_branch_cost_us_ / static_cast<double>(groups.size());
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
-      branches[i] = std::min(kMostBranches,
-                             of_group / static_cast<double>(group.size()) / occurrences_per_run(i));
+      branches[i] =
+          std::min(kMaxBranchesPerSplit,
+                   branches_per_group / static_cast<double>(group.size()) / occurrences_per_run(i));
     }
   }
   return {std::move(branches)};
 }
 
-BranchAllocator::Variances BranchAllocator::variances(const FailureSets& sets) const {
+BranchAllocator::Variances BranchAllocator::compute_variances(const FailureSets& sets) const {
   Variances variances{std::vector<double>(strata_.size())};
   for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
     const PairSums& runs = run_harm_[harm];
     if (!(runs.y > 0)) continue;
-    const double scale = std::pow(sets.attention(harm) / runs.y, 2);
-    variances.of_trunks += scale * std::max(0.0, runs.xx - runs.x * runs.x / runs_);
+    const double scale = std::pow(sets.priority(harm) / runs.y, 2);
+    variances.trunk_variance += scale * std::max(0.0, runs.xx - runs.x * runs.x / run_count_);
     for (std::uint32_t i = 0; i < strata_.size(); ++i) {
       const Stratum& stratum = strata_[i];
       if (stratum.sum.empty()) continue;
       variances.by_stratum[i] += scale * stratum.sum_of_squares[harm];
-      // How often an onset or a draw occurs is up to the trunk.
+      // The trunk decides how often an onset or a draw occurs, so that variance is the trunk's.
       if (!is_arrival(i))
-        variances.of_trunks += scale * stratum.sum[harm] * stratum.sum[harm] / stratum.occurrences;
+        variances.trunk_variance +=
+            scale * stratum.sum[harm] * stratum.sum[harm] / stratum.occurrences;
     }
   }
-  // The pilot is short, so a stratum is given at least half of the mean variance of its peers.
+  // The pilot is short, so each stratum gets at least half of the mean variance of its peers.
   for (const std::vector<std::uint32_t>& group : peer_groups(sets)) {
     double mean = 0.0;
     for (const std::uint32_t i : group)
@@ -179,122 +187,137 @@ BranchAllocator::Variances BranchAllocator::variances(const FailureSets& sets) c
   return variances;
 }
 
-/// Returns the CPU time of these branches in the pilot's runs, and adds their variance to that of
-/// the trunks.
+/// Allocates the branches at onsets. Returns their CPU time over the pilot's runs, and adds their
+/// variance to `variances.trunk_variance`.
 double BranchAllocator::allocate_onsets(const FailureSets& sets, Variances& variances,
-                                        std::vector<double>& branches) const {
-  branches.assign(onsets_, 0.0);
-  for (std::uint32_t i = 0; i < onsets_; ++i) {
+                                        std::vector<double>& mean_branches) const {
+  mean_branches.assign(onset_count_, 0.0);
+  for (std::uint32_t i = 0; i < onset_count_; ++i) {
     if (variances.by_stratum[i] > 0)
-      branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
+      mean_branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
   }
-  scale_to_one(branches);
-  const std::vector<double> predicted = predicted_harm(sets, onsets_);
+  normalize_by_max(mean_branches);
+  const std::vector<double> predicted = predicted_harm(sets, onset_count_);
   double cost_us = 0.0;
   double variance = 0.0;
-  for (std::uint32_t i = 0; i < onsets_; ++i) {
-    branches[i] = std::max({branches[i], predicted[i], kFewestOfAnOnset});
-    cost_us += branches[i] * strata_[i].cost_us;
-    variance += variances.by_stratum[i] / branches[i];
+  for (std::uint32_t i = 0; i < onset_count_; ++i) {
+    mean_branches[i] = std::max({mean_branches[i], predicted[i], kMinRelativeBranches});
+    cost_us += mean_branches[i] * strata_[i].cost_us;
+    variance += variances.by_stratum[i] / mean_branches[i];
   }
   if (!(cost_us > 0)) {
-    std::ranges::fill(branches, 1.0);
+    std::ranges::fill(mean_branches, 1.0);
     return 0.0;
   }
-  const double even = trunk_cost_us_ / cost_us;  // the factor that makes both cost the same
-  const double best =
-      variances.of_trunks > 0 ? std::sqrt(even * variance / variances.of_trunks) : even;
-  const double factor =
-      std::min(std::clamp(best, kLeastOnsetEffort * even, kMostOnsetEffort * even), kMostBranches);
-  for (double& each : branches) each *= factor;
-  variances.of_trunks += variance / factor;
+  // With this factor, the branches take as much CPU time as the trunks.
+  const double equal_cost_factor = trunk_cost_us_ / cost_us;
+  const double optimal_factor =
+      variances.trunk_variance > 0
+          ? std::sqrt(equal_cost_factor * variance / variances.trunk_variance)
+          : equal_cost_factor;
+  const double factor = std::min(std::clamp(optimal_factor, kMinOnsetCostRatio * equal_cost_factor,
+                                            kMaxOnsetCostRatio * equal_cost_factor),
+                                 kMaxBranchesPerSplit);
+  for (double& count : mean_branches) count *= factor;
+  variances.trunk_variance += variance / factor;
   return factor * cost_us;
 }
 
-/// `other_us` is the CPU time of the trunks and of the branches at onsets.
+/// Allocates the branches at rare draws. `other_cost_us` is the CPU time of all other work.
 void BranchAllocator::allocate_rare_draws(const FailureSets& sets, const Variances& variances,
-                                          double other_us, std::vector<double>& branches) const {
-  branches.resize(strata_.size());
+                                          double other_cost_us,
+                                          std::vector<double>& mean_branches) const {
+  mean_branches.resize(strata_.size());
   double cost_us = 0.0;
-  for (std::uint32_t i = onsets_; i < strata_.size(); ++i) {
+  for (std::uint32_t i = onset_count_; i < strata_.size(); ++i) {
     if (variances.by_stratum[i] > 0)
-      branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
-    cost_us += branches[i] * strata_[i].cost_us;
+      mean_branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
+    cost_us += mean_branches[i] * strata_[i].cost_us;
   }
-  const double most = cost_us > 0 ? kMostRareDrawEffort * other_us / cost_us : 0.0;
+  const double max_factor = cost_us > 0 ? kMaxRareDrawCostRatio * other_cost_us / cost_us : 0.0;
   const double factor =
-      variances.of_trunks > 0 ? std::min(most, std::sqrt(other_us / variances.of_trunks)) : most;
-  for (std::uint32_t i = onsets_; i < strata_.size(); ++i) {
-    branches[i] =
-        is_arrival(i) ? factor * branches[i] : std::min(kMostBranches, factor * branches[i]);
+      variances.trunk_variance > 0
+          ? std::min(max_factor, std::sqrt(other_cost_us / variances.trunk_variance))
+          : max_factor;
+  for (std::uint32_t i = onset_count_; i < strata_.size(); ++i) {
+    mean_branches[i] = is_arrival(i) ? factor * mean_branches[i]
+                                     : std::min(kMaxBranchesPerSplit, factor * mean_branches[i]);
   }
-  // The sets predict the harm of rare failures that the pilot has seen too rarely to judge.
+  // For failures too rare for the pilot to judge, use the harm that the failure sets predict.
   double predicted = 0.0;
-  for (const FailureMode& mode : sets.modes()) predicted += mode.per_s * sets.follows(mode.onset);
-  const double budget_us = std::max(other_us, 0.5 * factor * cost_us) / runs_;
-  for (const FailureMode& mode : sets.modes()) {
-    const std::uint32_t source = sources_.arrival_of(mode.slot);
+  for (const ForcibleFailure& mode : sets.modes())
+    predicted += mode.rate_per_s * sets.expected_harm(mode.onset);
+  const double budget_us = std::max(other_cost_us, 0.5 * factor * cost_us) / run_count_;
+  for (const ForcibleFailure& mode : sets.modes()) {
+    const std::uint32_t source = sources_.arrival_source(mode.slot);
     if (source == kNoSource || !(predicted > 0)) continue;
-    const double share = mode.per_s * sets.follows(mode.onset) / predicted;
-    double& own = branches[onsets_ + source];
-    own = std::max(own, share * budget_us / branch_cost_us(onsets_ + source));
+    const double share = mode.rate_per_s * sets.expected_harm(mode.onset) / predicted;
+    double& count = mean_branches[onset_count_ + source];
+    count = std::max(count, share * budget_us / branch_cost_us(onset_count_ + source));
   }
 }
 
-/// Gives each peer group a least number of branches per run. Returns `runs_to_check`.
-double BranchAllocator::add_even_share(const FailureSets& sets, std::uint32_t runs_per_block,
-                                       std::vector<double>& branches) const {
+/// Gives each peer group a minimum number of branches per run. Returns `runs_until_checked`.
+double BranchAllocator::add_minimum_branches(const FailureSets& sets, std::uint32_t runs_per_block,
+                                             std::vector<double>& mean_branches) const {
   const auto groups = peer_groups(sets);
-  double run_us = trunk_cost_us_ / runs_;
-  double one_each_us = 0.0;
+  double run_us = trunk_cost_us_ / run_count_;
+  double one_per_group_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
-      run_us += branches[i] * occurrences_per_run(i) * branch_cost_us(i);
-      one_each_us += branch_cost_us(i) / static_cast<double>(group.size());
+      run_us += mean_branches[i] * occurrences_per_run(i) * branch_cost_us(i);
+      one_per_group_us += branch_cost_us(i) / static_cast<double>(group.size());
     }
   }
-  const double of_group = std::clamp(kCheck_us / one_each_us, kFewestToCheck, kBranchesToCheck);
-  const auto of_each = [&](const std::vector<std::uint32_t>& group) {
-    return std::max(kEachPeerToCheck, of_group / static_cast<double>(group.size()));
+  const double branches_per_group = std::clamp(kCheckBudget_us / one_per_group_us,
+                                               kMinCheckBranchesPerGroup, kCheckBranchesPerGroup);
+  const auto branches_per_source = [&](const std::vector<std::uint32_t>& group) {
+    return std::max(kMinCheckBranchesPerSource,
+                    branches_per_group / static_cast<double>(group.size()));
   };
   double check_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
-    for (const std::uint32_t i : group) check_us += of_each(group) * branch_cost_us(i);
+    for (const std::uint32_t i : group) check_us += branches_per_source(group) * branch_cost_us(i);
   }
-  // Two blocks at least: the intervals of quantiles compare blocks.
-  const double runs = std::max(2.0 * runs_per_block, check_us / (kEvenEffort * run_us));
+  // At least two blocks, because the confidence intervals of quantiles compare blocks.
+  const double runs = std::max(2.0 * runs_per_block, check_us / (kCheckCostRatio * run_us));
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
-      const double most = i < onsets_ ? kMostEvenAtAnOnset : is_arrival(i) ? kNever : kMostBranches;
-      branches[i] =
-          std::max(branches[i], std::min(most, of_each(group) / runs / occurrences_per_run(i)));
+      const double max_branches = i < onset_count_ ? kMaxCheckBranchesPerOnset
+                                  : is_arrival(i)  ? kNever
+                                                   : kMaxBranchesPerSplit;
+      mean_branches[i] = std::max(
+          mean_branches[i],
+          std::min(max_branches, branches_per_source(group) / runs / occurrences_per_run(i)));
     }
   }
   return runs;
 }
 
-Allocation BranchAllocator::allocate(const FailureSets& sets, std::uint32_t runs_per_block) const {
-  Variances all = variances(sets);
-  Allocation allocation;
-  std::vector<double>& branches = allocation.branches;
-  const double onsets_us = allocate_onsets(sets, all, branches);
-  allocate_rare_draws(sets, all, trunk_cost_us_ + onsets_us, branches);
-  allocation.runs_to_check = add_even_share(sets, runs_per_block, branches);
-  for (const FailureMode& mode : sets.modes()) {
-    // An adopter takes over its share of the time of all other harm. Too few branches would count
-    // that with large weights.
-    if (rules_.onsets[mode.onset] == EpisodeRules::Adopts::nothing) continue;
-    double& own = branches[mode.onset];
-    own = std::max(own, kBranchesOfAdopter * mode.per_s * sets.lasts_s(mode));
+BranchAllocation BranchAllocator::allocate(const FailureSets& sets,
+                                           std::uint32_t runs_per_block) const {
+  Variances pilot_variances = compute_variances(sets);
+  BranchAllocation allocation;
+  std::vector<double>& branches = allocation.mean_branches;
+  const double onset_cost_us = allocate_onsets(sets, pilot_variances, branches);
+  allocate_rare_draws(sets, pilot_variances, trunk_cost_us_ + onset_cost_us, branches);
+  allocation.runs_until_checked = add_minimum_branches(sets, runs_per_block, branches);
+  for (const ForcibleFailure& mode : sets.modes()) {
+    // An adopter takes over other harm in proportion to the time that it is impaired. With too few
+    // branches, that harm would be counted with large weights.
+    if (rules_.adoption_by_onset[mode.onset] == EpisodeRules::Adoption::none) continue;
+    double& count = branches[mode.onset];
+    count = std::max(count, kAdopterBranchFactor * mode.rate_per_s * sets.impaired_time_s(mode));
   }
-  // Early failures can be frequent. Their branches must be, too, or their weights would be large.
-  for (const std::uint32_t source : sources_.scheduled()) {
-    double& own = branches[onsets_ + source];
-    own = std::max(own, std::min(kMostBranches, 2.0 * rules_.sources[source].per_trigger));
+  // Frequent early failures need many branches, or the weights would be large.
+  for (const std::uint32_t source : sources_.early_failure_sources()) {
+    double& count = branches[onset_count_ + source];
+    count = std::max(
+        count, std::min(kMaxBranchesPerSplit, 2.0 * rules_.by_source[source].failures_per_trigger));
   }
   for (std::uint32_t i = 0; i < strata_.size(); ++i) {
     if (!is_arrival(i) && strata_[i].occurrences == 0 && occurrences_per_run(i) == 0) {
-      branches[i] = std::max(branches[i], i < onsets_ ? 1.0 : 1.0 / kTailsAboveThreshold);
+      branches[i] = std::max(branches[i], i < onset_count_ ? 1.0 : 1.0 / kProposalShareInTail);
     }
   }
   return allocation;
@@ -303,7 +326,7 @@ Allocation BranchAllocator::allocate(const FailureSets& sets, std::uint32_t runs
 void BranchAllocator::adjust_priorities(FailureSets& sets) const {
   for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
     const PairSums& runs = run_harm_[harm];
-    if (runs.y > 0) sets.attend(harm, std::max(kLeastPriority, 1.0 - runs.x / runs.y));
+    if (runs.y > 0) sets.scale_priority(harm, std::max(kMinPriority, 1.0 - runs.x / runs.y));
   }
 }
 

@@ -14,68 +14,70 @@
 
 namespace nines {
 
-/// A draw of the trunk's next instant, and the rare value that a branch gives it.
+/// Identifies one draw of the trunk's next instant, and the rare value that a branch substitutes.
 struct ForcedDraw {
-  std::uint32_t draw = 0;   ///< among the draws of the instant, from 1
-  double value_s = 0.0;     ///< for a duration
-  std::size_t outcome = 0;  ///< for a choice
+  std::uint32_t draw_number = 0;  ///< 1-based position among the instant's draws
+  double value_s = 0.0;           ///< used if the draw is a duration
+  std::size_t outcome = 0;        ///< used if the draw is a choice
 };
 
-/// The hook of the simulator that runs the branches. It passes every draw on to their `Episodes`.
+/// The branch simulator's draw hook. It biases draws, then passes them to the `EpisodeTracker`.
 class BiasedDraws final : public DrawHook {
  public:
-  BiasedDraws(const Model& model, const SourceList& sources, const FailureSets& sets,
-              Simulator& branch, HarmAttribution& harm);
+  BiasedDraws(const Model& model, const RandomSourceList& sources, const FailureSets& sets,
+              Simulator& branch, HarmAttribution& attribution);
 
-  /// Starts a branch that begins after an onset, and draws the repairs of that onset again.
+  /// Starts a branch that was split off after an onset, and redraws the repair times of that onset.
   void begin_at_onset(std::uint64_t key);
-  /// Starts a branch that begins before a rare draw. With `forced`, the draws up to that one repeat
-  /// the trunk's.
+  /// Starts a branch that was split off before a rare draw. If `forced` is set, the draws before
+  /// the forced one repeat the trunk's.
   void begin_before_rare_draw(std::uint64_t key, std::optional<ForcedDraw> forced);
-  /// Reweights the branch for the draws since the last call.
-  void apply_weight();
+  /// Multiplies the branch's weight by the likelihood ratio of the draws since the last call.
+  void apply_likelihood_ratio();
 
-  void event_begins(double now_s, SlotId slot) override;
-  double duration_s(const DrawSite& site, LawId law, double drawn_s) override;
-  std::size_t choice(const DrawSite& site, ReactionId reaction, std::span<const double> weights,
-                     std::size_t drawn) override;
+  void on_event_begin(double now_s, SlotId slot) override;
+  double override_duration_s(const DrawSite& site, DistributionId distribution,
+                             double drawn_s) override;
+  std::size_t override_choice(const DrawSite& site, ReactionId reaction,
+                              std::span<const double> weights, std::size_t drawn) override;
 
  private:
-  /// The numbers of parts in the failure sets of one part.
+  /// Sizes of the failure sets that contain one part.
   struct SetSizes {
     std::size_t largest = 1;
-    std::size_t usual = 1;  ///< of the set that does most harm
-    double most_harm = 0.0;
+    std::size_t typical = 1;  ///< size of the set that does the most harm
+    double max_harm = 0.0;
   };
-  enum class Repair : std::uint8_t { fixed, light_tail, heavy_tail };
+  enum class RepairShape : std::uint8_t { not_biased, light_tail, heavy_tail };
 
-  void begin(std::uint64_t key);
-  void expect_sets_of(std::uint32_t part);
-  bool reaches_forced_draw();
-  bool is_related(std::uint32_t component) const;
-  bool may_bias(std::uint32_t source, SlotId origin);
-  bool should_lengthen(SlotId slot);
-  double lengthened_s(ModeId mode);
-  double long_resupply_s(const Law& law);
-  double from_tail_s(const Law& law, double share);
-  double unit() { return unit_of(key_ = mix(key_)); }
+  void reset(std::uint64_t key);
+  void raise_repair_limits_for(std::uint32_t part);
+  bool diverge_if_forced_draw();
+  bool can_add_to_harm(std::uint32_t component) const;
+  bool try_reserve_biased_draw(std::uint32_t source, SlotId root_cause);
+  bool should_lengthen_repair(SlotId slot);
+  double draw_long_repair_s(ModeId mode);
+  double draw_long_resupply_s(const Distribution& distribution);
+  double draw_tail_mixture_s(const Distribution& distribution, double proposal_share);
+  double next_uniform() { return to_uniform(random_key_ = hash_mix(random_key_)); }
 
   const Model& model_;
-  const SourceList& sources_;
+  const RandomSourceList& sources_;
   const FailureSets& sets_;
   Simulator& branch_;
-  HarmAttribution& harm_;
-  std::vector<SetSizes> sizes_;  ///< by part
-  std::vector<Repair> repairs_;  ///< by mode
-  // Of the current branch. Each biased draw multiplies its weight, so their number is limited.
-  std::uint64_t key_ = 0;
-  std::optional<ForcedDraw> forced_;
-  double density_ = 1.0;
-  double far_share_ = 0.0;  ///< of the next repair with a light tail
-  std::size_t repairs_left_ = 0;
-  std::size_t usual_left_ = 0;         ///< parts of the usual set whose repairs have not begun
-  bool knows_parts_ = false;           ///< the two counts are those of the holder's parts
-  std::vector<std::uint32_t> biased_;  ///< sources, once for each biased draw
+  HarmAttribution& attribution_;
+  std::vector<SetSizes> set_sizes_;         ///< by part
+  std::vector<RepairShape> repair_shapes_;  ///< by mode
+  // State of the current branch. Each biased draw multiplies its weight, so such draws are limited.
+  std::uint64_t random_key_ = 0;
+  std::optional<ForcedDraw> forced_draw_;
+  double inverse_ratio_ = 1.0;
+  /// Probability that the next light-tailed repair uses the far tail.
+  double far_tail_share_ = 0.0;
+  std::size_t biased_repairs_left_ = 0;
+  std::size_t typical_parts_left_ = 0;  ///< parts of the typical set whose repairs have not begun
+  bool has_repair_limits_ = false;  ///< the two counts above were set from the branch's own parts
+  std::vector<std::uint32_t> biased_sources_;  ///< one entry per biased draw
 };
 
 }  // namespace nines

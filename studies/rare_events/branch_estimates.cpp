@@ -11,146 +11,164 @@
 namespace nines {
 namespace {
 
-/// A probability that fewer runs contribute to is a matter of luck, and so is its interval.
-constexpr double kFewestForAProbability = 10.0;
+/// Below this effective sample size, a probability and its confidence interval are unreliable.
+constexpr double kMinEffectiveSampleSize = 10.0;
 
 Estimate complement_of(const Estimate& e) {
-  return map_falling(e, [](double x) { return 1.0 - std::min(1.0, x); });
+  return map_decreasing(e, [](double x) { return 1.0 - std::min(1.0, x); });
 }
 
 class BranchEstimator {
  public:
-  BranchEstimator(const Campaign& campaign, const Outcome& outcome, Detail detail)
-      : campaign_(campaign), outcome_(outcome), branches_(*outcome.branches), detail_(detail) {}
+  BranchEstimator(const Campaign& campaign, const CampaignOutcome& outcome, Detail detail)
+      : campaign_(campaign),
+        outcome_(outcome),
+        branch_summary_(*outcome.branches),
+        detail_(detail) {}
 
   void replace_downtime(std::size_t s, const ServiceEstimates& from, ServiceEstimates& to) const {
-    if (from.none_seen) {
-      to.none_seen = true;
+    if (from.no_downtime_seen) {
+      to.no_downtime_seen = true;
       set_unavailability({0.0, 0.0, kNever}, to);
       return;
     }
-    to.runs_with_copies = branches_.runs;
-    to.none_seen = false;
-    to.carried_by_runs = from.carried_by_runs;
+    to.runs_with_branches = branch_summary_.runs;
+    to.no_downtime_seen = false;
+    to.effective_runs = from.effective_runs;
     set_unavailability(from.unavailability, to);
     to.priced_downtime_per_year_s = from.priced_downtime_per_year_s;
-    to.by_cause = from.by_cause;
-    to.by_origin = from.by_origin;
-    to.by_set = from.by_set;
-    to.minor.by_cause = from.minor.by_cause;
-    to.minor.by_set = from.minor.by_set;
-    if (!is_from_older_method(branches_)) to.by_work = from.by_work;
-    for (FigureEstimate& figure : to.figures) {
-      if (figure.measure == &kAvailabilityInServiceHours) figure = from.figures.back();
+    to.downtime_by_cause = from.downtime_by_cause;
+    to.downtime_by_category = from.downtime_by_category;
+    to.downtime_by_cut_set = from.downtime_by_cut_set;
+    to.minor_shares.downtime_by_cause = from.minor_shares.downtime_by_cause;
+    to.minor_shares.downtime_by_cut_set = from.minor_shares.downtime_by_cut_set;
+    if (!is_legacy_block(branch_summary_)) to.downtime_by_crew_phase = from.downtime_by_crew_phase;
+    for (MeasureEstimate& metric : to.extra_measures) {
+      if (metric.measure == &kAvailabilityInServiceHours) metric = from.extra_measures.back();
     }
-    const ServiceSummary& seen = branches_.services[s];
-    to.unlisted_share = part_of(sums_called(seen.figures, kUnlistedDowntime), seen.down.x,
-                                seen.down.xx, seen.runs_with_downtime, campaign_.confidence);
-    to.unlisted_share.high = std::min(
-        1.0, to.unlisted_share.high + sums_called(seen.figures, kUndiscoveredShare).largest_x);
-    replace_outages(seen.figures, from, to);
+    const ServiceSummary& branch_sums = branch_summary_.services[s];
+    to.unlisted_downtime_share = estimate_share_of_total(
+        sums_for_key(branch_sums.keyed_sums, kUnlistedDowntime), branch_sums.downtime.x,
+        branch_sums.downtime.xx, branch_sums.runs_with_downtime, campaign_.confidence);
+    to.unlisted_downtime_share.high =
+        std::min(1.0, to.unlisted_downtime_share.high +
+                          sums_for_key(branch_sums.keyed_sums, kUndiscoveredShare).max_x);
+    replace_outages(branch_sums.keyed_sums, from, to);
   }
 
   void replace_requests(std::size_t s, const ServiceEstimates& from, ServiceEstimates& to) const {
     if (!to.failed_requests_per_year) return;
-    const ServiceSummary& seen = branches_.services[s];
+    const ServiceSummary& branch_sums = branch_summary_.services[s];
     const RunsSummary& plain = outcome_.summary;
-    if (!(seen.unserved.x > 0) && !(plain.services[s].unserved.x > 0)) return;
-    set_failed_requests(per_year(seen.unserved),
-                        plain.services[s].offered * kYear_s / plain.observed_s, to);
-    if (is_from_older_method(branches_)) return;
-    to.failed_by_cause = from.failed_by_cause;
-    to.minor.failed_by_cause = from.minor.failed_by_cause;
-    if (seen.degraded.x > 0) to.degraded_per_year_s = per_year(seen.degraded);
+    if (!(branch_sums.failed_requests.x > 0) && !(plain.services[s].failed_requests.x > 0)) return;
+    set_failed_requests(estimate_per_year(branch_sums.failed_requests),
+                        plain.services[s].offered_requests * kYear_s / plain.observed_s, to);
+    if (is_legacy_block(branch_summary_)) return;
+    to.failed_requests_by_cause = from.failed_requests_by_cause;
+    to.minor_shares.failed_requests_by_cause = from.minor_shares.failed_requests_by_cause;
+    if (branch_sums.degraded_time.x > 0)
+      to.degraded_per_year_s = estimate_per_year(branch_sums.degraded_time);
   }
 
   void replace_losses(std::size_t g, const LossEstimates& from, LossEstimates& to) const {
-    const GroupSummary& seen = branches_.groups[g];
+    const GroupSummary& branch_sums = branch_summary_.groups[g];
     const GroupSummary& plain = outcome_.summary.groups[g];
-    to.from_branches = seen.data_losses.x > 0 || seen.losses.x > 0;
-    if (seen.data_losses.x > 0 || plain.data_losses.x > 0)
-      to.data_losses_per_year = per_year(seen.data_losses);
-    if (!(seen.losses.x > 0) && !(plain.losses.x > 0)) return;
-    to.lost_writes_per_year = per_year(seen.lost_writes);
-    to.losses_per_year = per_year(seen.losses);
-    if (!seen.figures.contains(kLossSizes)) return;
-    to.writes = spread_of(from.writes, seen.figures.at(kLossSizes));
-    to.reach_s = spread_of(from.reach_s, seen.figures.at(kRecoveryPoints));
-    to.largest_loss = std::max(to.largest_loss, largest_that_matters(seen.figures.at(kLossSizes)));
-    to.furthest_s = std::max(to.furthest_s, largest_that_matters(seen.figures.at(kRecoveryPoints)));
+    to.from_branches = branch_sums.data_losses.x > 0 || branch_sums.write_loss_events.x > 0;
+    if (branch_sums.data_losses.x > 0 || plain.data_losses.x > 0)
+      to.data_losses_per_year = estimate_per_year(branch_sums.data_losses);
+    if (!(branch_sums.write_loss_events.x > 0) && !(plain.write_loss_events.x > 0)) return;
+    to.lost_writes_per_year = estimate_per_year(branch_sums.lost_writes);
+    to.write_losses_per_year = estimate_per_year(branch_sums.write_loss_events);
+    if (!branch_sums.keyed_sums.contains(kLossSizes)) return;
+    to.writes_per_loss =
+        with_quantiles(from.writes_per_loss, branch_sums.keyed_sums.at(kLossSizes));
+    to.recovery_point_s =
+        with_quantiles(from.recovery_point_s, branch_sums.keyed_sums.at(kRecoveryPoints));
+    to.max_writes_per_loss =
+        std::max(to.max_writes_per_loss, practical_maximum(branch_sums.keyed_sums.at(kLossSizes)));
+    to.max_recovery_point_s = std::max(
+        to.max_recovery_point_s, practical_maximum(branch_sums.keyed_sums.at(kRecoveryPoints)));
   }
 
-  /// Replaces a probability with the weighted count of the runs that had the event, if that is
-  /// narrower and does not fall short of what the plain runs have seen.
-  bool narrow_probability(const PairSums& runs_with_it, Estimate& plain) const {
-    const Estimate rare = per_run(runs_with_it);
-    const bool is_higher = rare.low > plain.high;
-    const bool is_luck =
-        effective_sample_size(runs_with_it) < kFewestForAProbability && rare.value <= plain.high;
-    const bool has_missed = branches_.runs < outcome_.summary.runs && rare.high < plain.low;
-    if (is_luck || has_missed) return false;
-    if (!is_higher && relative_half_width(rare) >= relative_half_width(plain)) return false;
-    plain = rare;
+  /// Replaces the probability `plain` with the branches' estimate if that is narrower or
+  /// significantly higher, unless it is undersampled or misses events of the plain runs. Returns
+  /// true if replaced.
+  bool refine_probability(const PairSums& runs_with_event, Estimate& plain) const {
+    const Estimate from_branches = estimate_per_run(runs_with_event);
+    const bool is_higher = from_branches.low > plain.high;
+    const bool is_undersampled = effective_sample_size(runs_with_event) < kMinEffectiveSampleSize &&
+                                 from_branches.value <= plain.high;
+    const bool has_missed_events =
+        branch_summary_.runs < outcome_.summary.runs && from_branches.high < plain.low;
+    if (is_undersampled || has_missed_events) return false;
+    if (!is_higher && relative_half_width(from_branches) >= relative_half_width(plain))
+      return false;
+    plain = from_branches;
     return true;
   }
 
  private:
-  Estimate per_run(const PairSums& sums) const {
-    return mean_over_runs(sums.x, sums.xx, sums.largest_x, sums.added, branches_.runs,
-                          campaign_.confidence);
+  Estimate estimate_per_run(const PairSums& sums) const {
+    return estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, branch_summary_.runs,
+                         campaign_.confidence);
   }
-  Estimate per_year(const PairSums& sums) const {
-    return scaled(per_run(sums), kYear_s / campaign_.horizon_s);
+  Estimate estimate_per_year(const PairSums& sums) const {
+    return scaled(estimate_per_run(sums), kYear_s / campaign_.horizon_s);
   }
 
-  void replace_outages(const FigureSums& figures, const ServiceEstimates& from,
+  void replace_outages(const KeyedSums& keyed_sums, const ServiceEstimates& from,
                        ServiceEstimates& to) const {
     to.outages_per_year = from.outages_per_year;
-    to.outage_length_s = from.outage_length_s;
-    to.time_between_s = from.time_between_s;
-    Estimate any = outcome_.summary.runs > 0 ? complement_of(to.no_outage) : Estimate{};
-    if (any.value < 0.5 && narrow_probability(sums_called(figures, kFirstOutages), any)) {
-      to.any_outage = any.value;
-      to.no_outage = complement_of(any);
+    to.outage_duration_s = from.outage_duration_s;
+    to.time_between_outages_s = from.time_between_outages_s;
+    Estimate any_outage =
+        outcome_.summary.runs > 0 ? complement_of(to.no_outage_probability) : Estimate{};
+    if (any_outage.value < 0.5 &&
+        refine_probability(sums_for_key(keyed_sums, kFirstOutages), any_outage)) {
+      to.outage_probability = any_outage.value;
+      to.no_outage_probability = complement_of(any_outage);
     }
-    // Where most runs have outages, the plain runs have seen all but the rarest lengths.
-    if (detail_ != Detail::all || any.value >= 0.5) return;
-    const auto lengths = weighted_quantiles(figures.at(kOutageDurations), campaign_.confidence);
-    if (lengths) to.outage_length_quantiles_s = lengths;
+    // If most runs have outages, the plain runs have already sampled all but the rarest durations.
+    if (detail_ != Detail::all || any_outage.value >= 0.5) return;
+    const auto quantiles =
+        weighted_quantiles(keyed_sums.at(kOutageDurations), campaign_.confidence);
+    if (quantiles) to.outage_duration_quantiles_s = quantiles;
   }
 
-  /// Adds the quantiles to a mean.
-  std::optional<DelayEstimate> spread_of(std::optional<DelayEstimate> size,
-                                         const WeightedHistogram& histogram) const {
-    if (!size || detail_ != Detail::all) return size;
-    size->quantiles_s = weighted_quantiles(histogram, campaign_.confidence).value_or(Quantiles{});
-    if (!is_made_by_long_ones(*size)) return size;
-    const HistogramTail tail = tail_above(histogram, size->mean_s.value);
-    size->share_of_long = tail.weight / tail_above(histogram, -1.0).weight;
-    size->mean_of_long_s = tail.weight > 0 ? tail.sum / tail.weight : 0.0;
-    return size;
+  /// Returns `estimate_of_mean` with the quantiles and the tail share of `histogram` added.
+  std::optional<DurationEstimate> with_quantiles(std::optional<DurationEstimate> estimate_of_mean,
+                                                 const WeightedHistogram& histogram) const {
+    if (!estimate_of_mean || detail_ != Detail::all) return estimate_of_mean;
+    estimate_of_mean->quantiles_s =
+        weighted_quantiles(histogram, campaign_.confidence).value_or(Quantiles{});
+    if (!has_long_tail(*estimate_of_mean)) return estimate_of_mean;
+    const HistogramTail tail = tail_above(histogram, estimate_of_mean->mean_s.value);
+    estimate_of_mean->tail_share = tail.weight / tail_above(histogram, -1.0).weight;
+    estimate_of_mean->tail_mean_s = tail.weight > 0 ? tail.weighted_sum / tail.weight : 0.0;
+    return estimate_of_mean;
   }
 
   const Campaign& campaign_;
-  const Outcome& outcome_;
-  const RunsSummary& branches_;
+  const CampaignOutcome& outcome_;
+  const RunsSummary& branch_summary_;
   Detail detail_;
 };
 
-/// Whether the branches count the violations of an objective as the plain runs do.
-bool do_branches_judge(const System& system, const Campaign& campaign,
-                       const ObjectiveEstimate& objective) {
-  // Branches count the runs in which any service violates it, and no requests.
-  const auto services =
-      std::ranges::count_if(system.services, [](const auto& s) { return !s.part_of; });
-  if ((!objective.of.empty() && services > 1) || objective.name == "requests") return false;
-  // They judge the lost writes of each group alone.
-  const auto with_data =
-      std::ranges::count_if(system.groups, [](const auto& g) { return g.copies.has_value(); });
-  if (objective.name == "rpo_writes" && objective.target > 0 && with_data > 1) return false;
-  // Branches end at the horizon, where plain runs follow an outage until the RTO has passed.
+/// Returns whether the branches count violations of `objective` the same way as the plain runs.
+bool can_branches_estimate(const System& system, const Campaign& campaign,
+                           const ObjectiveEstimate& objective) {
+  // Branches only count violations by any service, and do not check request objectives.
+  const auto service_count =
+      std::ranges::count_if(system.services, [](const auto& s) { return !s.parent; });
+  if ((!objective.subject.empty() && service_count > 1) || objective.name == "requests")
+    return false;
+  // Branches check the lost writes of each group separately, not their sum.
+  const auto replicated_groups =
+      std::ranges::count_if(system.groups, [](const auto& g) { return g.replication.has_value(); });
+  if (objective.name == "rpo_writes" && objective.target > 0 && replicated_groups > 1) return false;
+  // Branches end at the horizon, whereas plain runs follow an outage until the RTO has passed.
   if (objective.name == "rto_s" && objective.target > 0.01 * campaign.horizon_s) return false;
-  // In a steady state they go on, and the downtime beyond the horizon is not that of their run.
+  // In a steady state, branches count downtime past the horizon, which is not part of their run.
   return objective.name != "availability" || !campaign.steady_state ||
          system.longest_mean_repair_s <= 0.01 * campaign.horizon_s;
 }
@@ -161,59 +179,63 @@ void set_unavailability(const Estimate& unavailability, ServiceEstimates& servic
   service.unavailability = unavailability;
   service.availability = complement_of(unavailability);
   service.nines =
-      map_falling(unavailability, [](double u) { return 0.0 - std::log10(std::min(1.0, u)); });
+      map_decreasing(unavailability, [](double u) { return 0.0 - std::log10(std::min(1.0, u)); });
   service.downtime_per_year_s = scaled(unavailability, kYear_s);
 }
 
-void set_failed_requests(const Estimate& per_year, double offered_per_year,
+void set_failed_requests(const Estimate& failed_per_year, double offered_per_year,
                          ServiceEstimates& service) {
-  service.failed_requests_per_year = per_year;
-  service.request_availability = complement_of(scaled(per_year, 1.0 / offered_per_year));
+  service.failed_requests_per_year = failed_per_year;
+  service.request_availability = complement_of(scaled(failed_per_year, 1.0 / offered_per_year));
 }
 
 Estimates estimate_from_branches(const System& system, const Campaign& campaign,
-                                 const Outcome& outcome, const Estimates& plain, Detail detail) {
-  Campaign asked = campaign;
-  asked.questions.at_s.clear();
-  const Estimates sums =
-      estimate(system, asked, *outcome.branches, std::min(detail, Detail::with_blame));
-  Estimates rare = outcome.summary.runs > 0 ? plain : sums;
+                                 const CampaignOutcome& outcome, const Estimates& plain,
+                                 Detail detail) {
+  Campaign adjusted_campaign = campaign;
+  adjusted_campaign.measure_options.sample_times_s.clear();
+  const Estimates branch_estimates =
+      estimate(system, adjusted_campaign, *outcome.branches, std::min(detail, Detail::with_causes));
+  Estimates result = outcome.summary.runs > 0 ? plain : branch_estimates;
   const BranchEstimator estimator(campaign, outcome, detail);
-  for (std::size_t s = 0; s < rare.services.size(); ++s) {
-    if (!sums.services[s].none_seen || !rare.services[s].none_seen) {
-      estimator.replace_downtime(s, sums.services[s], rare.services[s]);
+  for (std::size_t s = 0; s < result.services.size(); ++s) {
+    if (!branch_estimates.services[s].no_downtime_seen || !result.services[s].no_downtime_seen) {
+      estimator.replace_downtime(s, branch_estimates.services[s], result.services[s]);
     }
-    estimator.replace_requests(s, sums.services[s], rare.services[s]);
+    estimator.replace_requests(s, branch_estimates.services[s], result.services[s]);
   }
-  for (std::size_t g = 0, told = 0; g < system.groups.size() && outcome.summary.runs > 0; ++g) {
-    if (!system.groups[g].tells()) continue;
-    if (auto& losses = rare.groups[told].losses)
-      estimator.replace_losses(g, *sums.groups[told].losses, *losses);
-    ++told;
+  for (std::size_t g = 0, estimate_index = 0; g < system.groups.size() && outcome.summary.runs > 0;
+       ++g) {
+    if (!system.groups[g].has_measures()) continue;
+    if (auto& losses = result.groups[estimate_index].losses)
+      estimator.replace_losses(g, *branch_estimates.groups[estimate_index].losses, *losses);
+    ++estimate_index;
   }
-  return rare;
+  return result;
 }
 
-void narrow_objective(const System& system, const Campaign& campaign, const Outcome& outcome,
-                      ObjectiveEstimate& objective) {
-  if (!do_branches_judge(system, campaign, objective)) return;
-  constexpr std::array<std::string_view, kObjectives> kNames{"availability", "rto_s", "rpo_writes",
-                                                             "rpo_s"};
+void refine_objective(const System& system, const Campaign& campaign,
+                      const CampaignOutcome& outcome, ObjectiveEstimate& objective) {
+  if (!can_branches_estimate(system, campaign, objective)) return;
+  constexpr std::array<std::string_view, kObjectiveCount> kNames{"availability", "rto_s",
+                                                                 "rpo_writes", "rpo_s"};
   const auto kind =
       static_cast<std::uint32_t>(std::ranges::find(kNames, objective.name) - kNames.begin());
-  const FigureSums& figures = outcome.branches->services.front().figures;
-  const Estimate plain = complement_of(objective.met);
+  const KeyedSums& keyed_sums = outcome.branches->services.front().keyed_sums;
+  const Estimate plain = complement_of(objective.met_probability);
   Estimate violated = plain;
   const BranchEstimator estimator(campaign, outcome, Detail::means);
   if (plain.value >= 0.5 ||
-      !estimator.narrow_probability(sums_called(figures, kFirstViolations, kind), violated))
+      !estimator.refine_probability(sums_for_key(keyed_sums, kFirstViolations, kind), violated))
     return;
-  // Ordinary outages or losses may violate it, too, by bad luck that no trunk has had.
-  if (sums_called(figures, kUnforcedHarm, objective.name.starts_with("rpo") ? 1 : 0).x > 0) {
-    violated.high += rate_of_none(outcome.branches->runs, campaign.confidence);
+  // Single-failure outages or losses may also violate the objective, though no trunk showed it.
+  if (sums_for_key(keyed_sums, kRunsWithSingleFailureHarm,
+                   objective.name.starts_with("rpo") ? 1 : 0)
+          .x > 0) {
+    violated.high += zero_event_upper_bound(outcome.branches->runs, campaign.confidence);
   }
   if (violated.high - violated.low < plain.high - plain.low)
-    objective.met = complement_of(violated);
+    objective.met_probability = complement_of(violated);
 }
 
 }  // namespace nines

@@ -1,11 +1,10 @@
-// Combines the two estimators, plain runs and branches, into one result: `estimate()` of an
-// Outcome.
+// Combines the two estimators, plain Monte Carlo and rare-event sampling, into one result.
 //
-// Related figures form a family and come from one estimator: the downtime, outages, failed requests
-// and causes of a service and its classes; the losses of a group. The estimator with the narrower
-// intervals is used, after those of the plain runs were widened by what they undersample. Where the
-// two disagree beyond chance, the higher one is used, its interval spans both, and a warning says
-// so.
+// Related metrics form a family and come from one estimator: the downtime, outages, failed requests
+// and causes of a service and its request classes; or the losses of a group. The estimator with the
+// narrower confidence intervals is used, after the plain intervals are widened for undersampled
+// harm. If the two disagree significantly, the higher one is used, its interval spans both, and a
+// warning is added.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
@@ -13,21 +12,21 @@
 namespace nines {
 
 /// Returns the estimates of the plain runs, combined with those of the branches if there are any.
-Estimates estimate(const System& system, const Campaign& campaign, const Outcome& outcome,
+Estimates estimate(const System& system, const Campaign& campaign, const CampaignOutcome& outcome,
                    Detail detail = Detail::all);
 
-struct Estimators {
-  Estimates plain;  ///< with upper limits that allow for undersampled harm
-  Estimates rare;
+struct SeparateEstimates {
+  Estimates plain;  ///< upper limits are widened for undersampled harm
+  Estimates from_branches;
 };
 
-/// The outcome must have branches.
-Estimators estimate_apart(const System& system, const Campaign& campaign, const Outcome& outcome,
-                          Detail detail);
+/// Returns the results of both estimators without combining them. `outcome` must have branches.
+SeparateEstimates estimate_separately(const System& system, const Campaign& campaign,
+                                      const CampaignOutcome& outcome, Detail detail);
 
-/// Warns of each figure of `plain` whose interval the branches of the outcome show to be too
-/// narrow. It changes no figure.
-void warn_of_undersampled(const System& system, const Campaign& campaign, const Outcome& outcome,
-                          Estimates& plain);
+/// Adds a warning for each metric of `plain` whose confidence interval the branches show to be too
+/// narrow. The estimates and their intervals do not change.
+void warn_of_undersampled(const System& system, const Campaign& campaign,
+                          const CampaignOutcome& outcome, Estimates& plain);
 
 }  // namespace nines

@@ -9,27 +9,29 @@ namespace nines {
 namespace {
 
 // docs/trust/rare-outages.md explains these constants.
-constexpr double kUnseenBelow = 2.0;  // expected events in all plain runs
-constexpr double kSampledFrom = 30.0;
-constexpr double kFalseAlarm = 1e-3;  // probability, for all causes together
-constexpr double kMatters = 0.5;      // of the half-width of the branches' interval
+constexpr double kUnseenBelowEvents = 2.0;  // expected number in all plain runs together
+constexpr double kWellSampledEvents = 30.0;
+constexpr double kFalseAlarmProbability = 1e-3;  // for all causes together
+// Smallest excess of harm that is reported, as a share of the half-width of the branches' interval.
+constexpr double kMinRelevantExcess = 0.5;
 
 struct SizeClass {
-  double below = 0.0;  ///< the upper end of the class
-  PairSums sums;       ///< x: harm; y: events
+  double upper_bound = 0.0;
+  PairSums sums;  ///< x: weighted harm; y: weighted number of events
 };
 
-/// Returns the classes that have events, the largest first.
-std::vector<SizeClass> size_classes(const RunsSummary& branches, std::size_t harm, CountedBy by) {
-  const FigureSums& figures = branches.services.front().figures;
-  const auto all = figures.find(kHarmBySize);
-  if (all == figures.end()) return {};
+/// Returns the non-empty size classes of `harm`, largest first.
+std::vector<SizeClass> size_classes(const RunsSummary& branches, std::size_t harm,
+                                    CountedBy counted_by) {
+  const KeyedSums& keyed_sums = branches.services.front().keyed_sums;
+  const auto entry = keyed_sums.find(kHarmBySize);
+  if (entry == keyed_sums.end()) return {};
   std::vector<SizeClass> classes;
-  const std::uint32_t first = size_key(harm, by, 0);
-  for (auto at = all->second.lower_bound(first);
-       at != all->second.end() && at->first < first + kSizeClasses; ++at) {
+  const std::uint32_t first = harm_size_key(harm, counted_by, 0);
+  for (auto it = entry->second.lower_bound(first);
+       it != entry->second.end() && it->first < first + kSizeClassCount; ++it) {
     classes.push_back(
-        {std::exp2(static_cast<double>(at->first - first) - size_class_of(1.0) + 1.0), at->second});
+        {std::exp2(static_cast<double>(it->first - first) - size_class_of(1.0) + 1.0), it->second});
   }
   std::ranges::reverse(classes);
   return classes;
@@ -37,152 +39,163 @@ std::vector<SizeClass> size_classes(const RunsSummary& branches, std::size_t har
 
 Estimate mean_per_run(const PairSums& sums, std::uint64_t runs, double confidence) {
   if (!(sums.x > 0)) return {0.0, 0.0, 0.0};
-  return mean_over_runs(sums.x, sums.xx, sums.largest_x, std::min(sums.added, runs), runs,
-                        confidence);
+  return estimate_mean(sums.x, sums.xx, sums.max_x, std::min(sums.runs_added, runs), runs,
+                       confidence);
 }
 
-/// The causes whose names differ only by a number, like web-1/disk and web-2/disk. Branches sample
-/// such causes as a group, so they may have forced none of a particular one.
+/// Pooled causes whose names differ only by a number, like web-1/disk and web-2/disk. Branches
+/// sample such causes as a group, so they may never have forced a particular one.
 struct PeerCauses {
-  std::string name;  ///< of the one with most harm
-  double most = 0.0;
+  std::string name;  ///< of the cause with the most harm
+  double max_harm = 0.0;
   PairSums sums;
 };
 
-std::map<std::string, PeerCauses> by_peer_group(const Model& model, const HarmSums& harm) {
+std::map<std::string, PeerCauses> group_causes_by_peers(const Model& model, const HarmSums& harm) {
   std::map<std::string, PeerCauses> groups;
   for (const auto& [slot, sums] : harm.by_cause) {
     if (SlotId(slot) == kNone<SlotId>) continue;
     const std::string name = model.slot_name(SlotId(slot));
     PeerCauses& peers = groups[without_digits(name)];
-    // The cross terms of the pooled squares, as if the causes were independent.
+    // Add the cross terms of the pooled sum of squares, assuming independent causes.
     peers.sums.xx += 2.0 * peers.sums.x * sums.x / static_cast<double>(harm.runs);
     peers.sums.merge(sums);
-    if (sums.x <= peers.most) continue;
-    peers.most = sums.x;
+    if (sums.x <= peers.max_harm) continue;
+    peers.max_harm = sums.x;
     peers.name = name;
   }
   return groups;
 }
 
-/// Returns the part of the worst plain run that is larger than anything the branches make likely.
-double unexplained_peak(const Outcome& outcome, std::size_t harm, double largest) {
+/// Returns the excess of the worst plain run over the worst trunk if no branch explains it, else 0.
+double unexplained_excess_harm(const CampaignOutcome& outcome, std::size_t harm,
+                               double worst_run_harm) {
   const RunsSummary& branches = *outcome.branches;
-  if (is_from_older_method(branches)) return 0.0;
-  const std::vector<SizeClass> of_trunks = size_classes(branches, harm, CountedBy::trunk);
-  const double excess = largest - (of_trunks.empty() ? 0.0 : of_trunks.front().below);
+  if (is_legacy_block(branches)) return 0.0;
+  const std::vector<SizeClass> trunk_classes = size_classes(branches, harm, CountedBy::trunk);
+  const double excess =
+      worst_run_harm - (trunk_classes.empty() ? 0.0 : trunk_classes.front().upper_bound);
   double events = 0.0;
-  for (const SizeClass& size : size_classes(branches, harm, CountedBy::branch)) {
-    // A run may hold several events, so much smaller ones count, too.
-    if (size.below >= excess / 8.0) events += size.sums.y;
+  for (const SizeClass& size_class : size_classes(branches, harm, CountedBy::branch)) {
+    // A run may contain several events, so events down to 1/8 of the excess count too.
+    if (size_class.upper_bound >= excess / 8.0) events += size_class.sums.y;
   }
   const double expected =
       events * static_cast<double>(outcome.summary.runs) / static_cast<double>(branches.runs);
-  return excess > 0 && expected < kFalseAlarm ? excess : 0.0;
+  return excess > 0 && expected < kFalseAlarmProbability ? excess : 0.0;
 }
 
 }  // namespace
 
-Undersampled undersampled(const RunsSummary& branches, std::size_t harm, std::uint64_t plain_runs) {
+UndersampledHarm measure_undersampled_harm(const RunsSummary& branches, std::size_t harm,
+                                           std::uint64_t plain_runs) {
   const auto runs = static_cast<double>(plain_runs);
-  Undersampled gap;
+  UndersampledHarm undersampled;
   double variance = 0.0;
-  for (const SizeClass& size : size_classes(branches, harm, CountedBy::branch)) {
-    const double per_run = size.sums.y / static_cast<double>(branches.runs);
-    const double amount = size.sums.x / size.sums.y;
-    const auto up_to = [&](double count) {
-      return std::clamp(count / runs - gap.per_run, 0.0, per_run);
+  for (const SizeClass& size_class : size_classes(branches, harm, CountedBy::branch)) {
+    const double per_run = size_class.sums.y / static_cast<double>(branches.runs);
+    const double amount = size_class.sums.x / size_class.sums.y;
+    const auto rate_up_to = [&](double count) {
+      return std::clamp(count / runs - undersampled.events_per_run, 0.0, per_run);
     };
-    const double unseen = up_to(kUnseenBelow);
-    const double thin = up_to(kSampledFrom);
-    gap.unseen += unseen * amount;
-    variance += (thin - unseen) * amount * amount / runs;
-    gap.harm += thin * amount;
-    gap.per_run += thin;
+    const double unseen_rate = rate_up_to(kUnseenBelowEvents);
+    const double undersampled_rate = rate_up_to(kWellSampledEvents);
+    undersampled.unseen_harm += unseen_rate * amount;
+    variance += (undersampled_rate - unseen_rate) * amount * amount / runs;
+    undersampled.total_harm += undersampled_rate * amount;
+    undersampled.events_per_run += undersampled_rate;
   }
-  gap.standard_error = std::sqrt(variance);
-  return gap;
+  undersampled.standard_error = std::sqrt(variance);
+  return undersampled;
 }
 
-double upper_limit(const Estimate& plain, const Undersampled& gap, double scale,
-                   double confidence) {
-  const double reach = t_quantile_upper(confidence, kSampledFrom) * gap.standard_error * scale;
-  // Where nothing was seen, the plain limit already is an allowance for the unseen.
-  if (!(plain.value > 0)) return std::max(plain.high, gap.harm * scale + reach);
-  return plain.value + gap.unseen * scale + std::max(plain.high - plain.value, reach);
+double widened_upper_limit(const Estimate& plain, const UndersampledHarm& undersampled,
+                           double scale, double confidence) {
+  const double margin =
+      t_critical_value(confidence, kWellSampledEvents) * undersampled.standard_error * scale;
+  // If the plain runs saw no harm, their upper limit already allows for unseen events.
+  if (!(plain.value > 0)) return std::max(plain.high, undersampled.total_harm * scale + margin);
+  return plain.value + undersampled.unseen_harm * scale +
+         std::max(plain.high - plain.value, margin);
 }
 
 HarmSums sums_of_harm(const System& system, const RunsSummary& summary, std::size_t harm) {
-  const Harms harms(system);
-  if (harms.is_downtime(harm)) {
-    return {summary.services[harm].down, summary.services[harm].by_cause, summary.runs};
+  const HarmIndex harm_index(system);
+  if (harm_index.is_downtime(harm)) {
+    return {summary.services[harm].downtime, summary.services[harm].downtime_by_cause,
+            summary.runs};
   }
-  if (harm < harms.lost_writes(0)) {
-    const ServiceSummary& service = summary.services[harm - harms.failed_requests(0)];
-    HarmSums sums{service.unserved, {}, summary.runs};
-    if (service.figures.contains(kFailedByCause))
-      sums.by_cause = service.figures.at(kFailedByCause);
+  if (harm < harm_index.lost_writes(0)) {
+    const ServiceSummary& service = summary.services[harm - harm_index.failed_requests(0)];
+    HarmSums sums{service.failed_requests, {}, summary.runs};
+    if (service.keyed_sums.contains(kFailedRequestsByCause))
+      sums.by_cause = service.keyed_sums.at(kFailedRequestsByCause);
     return sums;
   }
-  if (harm < harms.data_loss(0)) {
-    return {summary.groups[harm - harms.lost_writes(0)].lost_writes, {}, summary.runs};
+  if (harm < harm_index.data_loss(0)) {
+    return {summary.groups[harm - harm_index.lost_writes(0)].lost_writes, {}, summary.runs};
   }
-  return {summary.groups[harm - harms.data_loss(0)].data_losses, {}, summary.runs};
+  return {summary.groups[harm - harm_index.data_loss(0)].data_losses, {}, summary.runs};
 }
 
-std::vector<SeldomSeen> missed_by_branches(const System& system, const Outcome& outcome,
-                                           std::size_t harm, const std::string& otherwise) {
+std::vector<SamplingWarning> find_causes_missed_by_branches(const System& system,
+                                                            const CampaignOutcome& outcome,
+                                                            std::size_t harm,
+                                                            const std::string& fallback_name) {
   const HarmSums plain = sums_of_harm(system, outcome.summary, harm);
   if (!(plain.total.x > 0)) return {};
-  const HarmSums rare = sums_of_harm(system, *outcome.branches, harm);
-  const Estimate all = mean_per_run(rare.total, rare.runs, 0.95);
-  const double matters = kMatters * (all.high - all.value);
-  const auto seen_by_plain = by_peer_group(*system.model, plain);
-  auto seen_by_branches = by_peer_group(*system.model, rare);
-  // Both limits are strict, which also leaves room for causes that are correlated.
-  const double strict = 1.0 - kFalseAlarm / static_cast<double>(seen_by_plain.size() + 1);
-  std::vector<SeldomSeen> missed;
-  const auto add = [&](const std::string& name, double amount, std::uint64_t runs_with_it) {
-    missed.push_back({.names = {name},
-                      .every_s = outcome.summary.observed_s / static_cast<double>(runs_with_it),
-                      .share = amount / (amount + all.value),
-                      .reason = SeldomSeen::Reason::disagreement});
+  const HarmSums branch_sums = sums_of_harm(system, *outcome.branches, harm);
+  const Estimate branch_mean = mean_per_run(branch_sums.total, branch_sums.runs, 0.95);
+  const double min_excess = kMinRelevantExcess * (branch_mean.high - branch_mean.value);
+  const auto plain_causes = group_causes_by_peers(*system.model, plain);
+  auto branch_causes = group_causes_by_peers(*system.model, branch_sums);
+  // Bonferroni correction. Using it for both limits also leaves a margin for correlated causes.
+  const double strict_confidence =
+      1.0 - kFalseAlarmProbability / static_cast<double>(plain_causes.size() + 1);
+  std::vector<SamplingWarning> missed;
+  const auto add = [&](const std::string& name, double amount, std::uint64_t runs_with_cause) {
+    missed.push_back(
+        {.cause_names = {name},
+         .mean_interval_s = outcome.summary.observed_s / static_cast<double>(runs_with_cause),
+         .share = amount / (amount + branch_mean.value),
+         .reason = SamplingWarning::Reason::disagreement});
   };
-  const auto test = [&](const std::string& name, const PairSums& of_plain,
-                        const PairSums& of_rare) {
-    const double excess =
-        of_plain.x / static_cast<double>(plain.runs) - of_rare.x / static_cast<double>(rare.runs);
-    if (!(excess > matters)) return;
-    if (mean_per_run(of_plain, plain.runs, strict).low >
-        mean_per_run(of_rare, rare.runs, strict).high) {
-      add(name, excess, of_plain.added);
+  const auto test_cause = [&](const std::string& name, const PairSums& in_plain,
+                              const PairSums& in_branches) {
+    const double excess = in_plain.x / static_cast<double>(plain.runs) -
+                          in_branches.x / static_cast<double>(branch_sums.runs);
+    if (!(excess > min_excess)) return;
+    if (mean_per_run(in_plain, plain.runs, strict_confidence).low >
+        mean_per_run(in_branches, branch_sums.runs, strict_confidence).high) {
+      add(name, excess, in_plain.runs_added);
     }
   };
-  if (!rare.by_cause.empty()) {
-    for (const auto& [key, peers] : seen_by_plain)
-      test(peers.name, peers.sums, seen_by_branches[key].sums);
+  if (!branch_sums.by_cause.empty()) {
+    for (const auto& [key, peers] : plain_causes)
+      test_cause(peers.name, peers.sums, branch_causes[key].sums);
   }
-  if (missed.empty()) test(otherwise, plain.total, rare.total);
+  if (missed.empty()) test_cause(fallback_name, plain.total, branch_sums.total);
   const double peak =
-      unexplained_peak(outcome, harm, plain.total.largest_x) / static_cast<double>(plain.runs);
-  if (missed.empty() && peak > matters) add(otherwise, peak, 1);
-  std::ranges::stable_sort(missed, std::greater<>(), &SeldomSeen::share);
+      unexplained_excess_harm(outcome, harm, plain.total.max_x) / static_cast<double>(plain.runs);
+  if (missed.empty() && peak > min_excess) add(fallback_name, peak, 1);
+  std::ranges::stable_sort(missed, std::greater<>(), &SamplingWarning::share);
   return missed;
 }
 
-std::string most_undersampled_cause(const System& system, const Outcome& outcome, std::size_t harm,
-                                    const std::string& otherwise) {
+std::string most_undersampled_cause(const System& system, const CampaignOutcome& outcome,
+                                    std::size_t harm, const std::string& fallback_name) {
   const HarmSums plain = sums_of_harm(system, outcome.summary, harm);
-  const HarmSums rare = sums_of_harm(system, *outcome.branches, harm);
-  auto seen_by_plain = by_peer_group(*system.model, plain);
-  std::string name = otherwise;
-  double most = 0.0;
-  for (const auto& [key, peers] : by_peer_group(*system.model, rare)) {
-    // The lower limit, so that the noise of a frequent cause does not outweigh a rare one.
-    const double excess = mean_per_run(peers.sums, rare.runs, 1.0 - kFalseAlarm).low -
-                          seen_by_plain[key].sums.x / static_cast<double>(plain.runs);
-    if (excess <= most) continue;
-    most = excess;
+  const HarmSums branch_sums = sums_of_harm(system, *outcome.branches, harm);
+  auto plain_causes = group_causes_by_peers(*system.model, plain);
+  std::string name = fallback_name;
+  double max_harm = 0.0;
+  for (const auto& [key, peers] : group_causes_by_peers(*system.model, branch_sums)) {
+    // Use the lower limit, so that the sampling error of a frequent cause does not hide a rare one.
+    const double excess =
+        mean_per_run(peers.sums, branch_sums.runs, 1.0 - kFalseAlarmProbability).low -
+        plain_causes[key].sums.x / static_cast<double>(plain.runs);
+    if (excess <= max_harm) continue;
+    max_harm = excess;
     name = peers.name;
   }
   return name;

@@ -3,169 +3,182 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/effort.hpp"
+#include "studies/estimate/cpu_time.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::uint32_t kCensusRun = 0xDC000000U;  // runs are numbered from here
-constexpr std::uint32_t kMostCensusRuns = 200;
-constexpr double kCensus_us = 3e3;
-constexpr std::uint64_t kMostCensusEvents = 100'000;  // a longer run is extrapolated
-// The largest share of a time's draws that counts as its tail.
-constexpr double kHeavyTailShare = 0.05;
-constexpr double kLightTailShare = 0.005;
-// Adopted harm is sampled less well, so adopters may be impaired for only these shares of the time.
-constexpr double kMostOfOneAdopter = 0.003;
-constexpr double kMostOfOneBystander = 0.01;
-constexpr double kMostOfAllAdopters = 0.015;
-constexpr double kMostOfAllWatched = 0.15;
+constexpr std::uint32_t kFirstCensusRun = 0xDC000000U;  // census runs are numbered from here
+constexpr std::uint32_t kMaxCensusRuns = 200;
+constexpr double kCensusBudget_us = 3e3;
+constexpr std::uint64_t kMaxCensusEvents = 100'000;  // the counts of a longer run are extrapolated
+// The largest share of a duration's draws that counts as its tail.
+constexpr double kMaxHeavyTailShare = 0.05;
+constexpr double kMaxLightTailShare = 0.005;
+// Limits on the share of time spent impaired. They are low because adopted harm is sampled poorly.
+constexpr double kMaxAdopterTimeShare = 0.003;
+constexpr double kMaxUnlistedAdopterTimeShare = 0.01;
+constexpr double kMaxTotalAdopterTimeShare = 0.015;
+constexpr double kMaxTotalBoostTimeShare = 0.15;
 
 class DrawCounter final : public DrawHook {
  public:
-  explicit DrawCounter(const SourceList& sources) : counts(sources.size()), sources_(sources) {}
+  explicit DrawCounter(const RandomSourceList& sources)
+      : counts(sources.size()), sources_(sources) {}
 
-  double duration_s(const DrawSite&, LawId law, double drawn_s) override {
-    count(sources_.tail_of(law));
+  double override_duration_s(const DrawSite&, DistributionId distribution,
+                             double drawn_s) override {
+    count_draw(sources_.tail_source(distribution));
     return drawn_s;
   }
-  std::size_t choice(const DrawSite&, ReactionId reaction, std::span<const double> weights,
-                     std::size_t drawn) override {
-    std::size_t unlikely = 0;
-    count(sources_.chance_of(reaction, weights, unlikely));
+  std::size_t override_choice(const DrawSite&, ReactionId reaction, std::span<const double> weights,
+                              std::size_t drawn) override {
+    std::size_t unlikely_outcome = 0;
+    count_draw(sources_.outcome_source(reaction, weights, unlikely_outcome));
     return drawn;
   }
   std::vector<double> counts;  ///< by source
 
  private:
-  void count(std::uint32_t source) {
+  void count_draw(std::uint32_t source) {
     if (source != kNoSource) counts[source] += 1.0;
   }
-  const SourceList& sources_;
+  const RandomSourceList& sources_;
 };
 
-/// Returns the rule of a source. Sets `active_s` to the time that its episodes take in one run.
-EpisodeRules::OfSource rule_of(const Model& model, const SourceList& sources,
-                               const RandomSource& source, const Campaign& campaign, double draws,
-                               double rare_per_run, double& active_s) {
-  EpisodeRules::OfSource rule{.per_run = draws};
+/// Returns the rule for `source`, and sets `active_s` to the total length of its episodes per run.
+EpisodeRules::SourceRule make_source_rule(const Model& model, const RandomSourceList& sources,
+                                          const RandomSource& source, const Campaign& campaign,
+                                          double draws, double rare_below_per_run,
+                                          double& active_s) {
+  EpisodeRules::SourceRule rule{.draws_per_run = draws};
   switch (source.kind) {
     case RandomSource::Kind::arrival:
-      rule.per_run = arrivals_per_run(model, source, campaign);
-      rule.is_rare = source.has_density && rule.per_run < rare_per_run;
-      active_s = rule.per_run * source.lasts_s;
+      rule.draws_per_run = arrivals_per_run(model, source, campaign);
+      rule.is_rare = source.has_density && rule.draws_per_run < rare_below_per_run;
+      active_s = rule.draws_per_run * source.harm_duration_s;
       break;
     case RandomSource::Kind::early_failure:
       for (const RandomSource& arrival : sources.all()) {
         if (arrival.kind != RandomSource::Kind::arrival || !sources.is_mode(arrival.slot)) continue;
-        rule.per_trigger += arrival.per_s * early_window_s(source, arrival);
+        rule.failures_per_trigger += arrival.rate_per_s * early_failure_window_s(source, arrival);
       }
-      rule.per_run = rule.per_trigger * source.per_s * campaign.horizon_s;
-      rule.is_rare = rule.per_run > 0;
+      rule.draws_per_run = rule.failures_per_trigger * source.rate_per_s * campaign.horizon_s;
+      rule.is_rare = rule.draws_per_run > 0;
       break;
-    case RandomSource::Kind::chance:
-      rule.is_rare = draws * source.probability < rare_per_run;
-      active_s = draws * source.probability * source.lasts_s;
+    case RandomSource::Kind::unlikely_outcome:
+      rule.is_rare = draws * source.probability < rare_below_per_run;
+      active_s = draws * source.probability * source.harm_duration_s;
       break;
-    case RandomSource::Kind::tail: {
-      const Law& law = model.law(source.law);
+    case RandomSource::Kind::long_tail: {
+      const Distribution& distribution = model.distribution(source.distribution);
       const double share =
-          std::min(source.is_heavy ? kHeavyTailShare : kLightTailShare, rare_per_run / draws);
-      // A little above the quantile, which may be the constant of a mixture.
-      rule.threshold_s = (1.0 + 1e-6) * law.quantile_of_complement(share);
-      rule.is_rare = law.far_tail_s() > rule.threshold_s;
-      active_s = draws * (law.tail_integral(rule.threshold_s) + share * rule.threshold_s);
+          std::min(source.is_heavy_tailed ? kMaxHeavyTailShare : kMaxLightTailShare,
+                   rare_below_per_run / draws);
+      // Slightly above the quantile, which may coincide with a constant in a mixture.
+      rule.tail_threshold_s = (1.0 + 1e-6) * distribution.inverse_survival(share);
+      rule.is_rare = distribution.practical_max_s() > rule.tail_threshold_s;
+      active_s = draws * (distribution.tail_integral(rule.tail_threshold_s) +
+                          share * rule.tail_threshold_s);
       break;
     }
-    case RandomSource::Kind::stock:
+    case RandomSource::Kind::spare_stock:
       break;
   }
   return rule;
 }
 
-/// An onset or a source that may adopt.
-struct Adopter {
-  bool is_in_sets = false;
+/// An onset or a random source that may be allowed to adopt later failures.
+struct AdopterCandidate {
+  bool is_in_failure_set = false;
   double share_of_time = 0.0;
   std::uint32_t onset = 0;
-  std::uint32_t source = kNoSource;  ///< kNoSource: it is an onset
+  std::uint32_t source = kNoSource;  ///< kNoSource: the candidate is `onset`
 };
 
-/// Bystanders come first, because no failure set leads to their combinations.
-void choose_adopters(std::vector<Adopter> adopters, EpisodeRules& rules) {
-  std::ranges::stable_sort(
-      adopters, {}, [](const Adopter& a) { return std::pair(a.is_in_sets, a.share_of_time); });
-  double left = kMostOfAllAdopters;
-  double left_to_watch = kMostOfAllWatched;
-  for (const Adopter& adopter : adopters) {
-    const double most = adopter.is_in_sets ? kMostOfOneAdopter : kMostOfOneBystander;
-    if (!(adopter.share_of_time <= std::min(most, left))) {
-      if (adopter.source != kNoSource || !(adopter.share_of_time <= left_to_watch)) continue;
-      left_to_watch -= adopter.share_of_time;
-      rules.is_watched[adopter.onset] = true;
+/// Picks adopters within the time budgets. Parts in no failure set go first: no set leads to them.
+void choose_adopters(std::vector<AdopterCandidate> adopters, EpisodeRules& rules) {
+  std::ranges::stable_sort(adopters, {}, [](const AdopterCandidate& a) {
+    return std::pair(a.is_in_failure_set, a.share_of_time);
+  });
+  double adopt_budget = kMaxTotalAdopterTimeShare;
+  double boost_budget = kMaxTotalBoostTimeShare;
+  for (const AdopterCandidate& adopter : adopters) {
+    const double max_share =
+        adopter.is_in_failure_set ? kMaxAdopterTimeShare : kMaxUnlistedAdopterTimeShare;
+    if (!(adopter.share_of_time <= std::min(max_share, adopt_budget))) {
+      if (adopter.source != kNoSource || !(adopter.share_of_time <= boost_budget)) continue;
+      boost_budget -= adopter.share_of_time;
+      rules.boosts_arrivals[adopter.onset] = true;
       continue;
     }
-    left -= adopter.share_of_time;
+    adopt_budget -= adopter.share_of_time;
     if (adopter.source != kNoSource) {
-      rules.sources[adopter.source].adopts = true;
+      rules.by_source[adopter.source].adopts_parts = true;
     } else {
-      rules.onsets[adopter.onset] =
-          adopter.is_in_sets ? EpisodeRules::Adopts::harm : EpisodeRules::Adopts::parts;
+      rules.adoption_by_onset[adopter.onset] = adopter.is_in_failure_set
+                                                   ? EpisodeRules::Adoption::single_failure_harm
+                                                   : EpisodeRules::Adoption::all_harm;
     }
   }
 }
 
 }  // namespace
 
-DrawCensus take_census(const System& system, const SourceList& sources, const Campaign& campaign,
-                       const std::atomic<bool>& cancelled) {
+DrawCensus count_draws(const System& system, const RandomSourceList& sources,
+                       const Campaign& campaign, const std::atomic<bool>& cancelled) {
   DrawCounter counter(sources);
-  Simulator simulator(*system.model, {campaign.seed, Start::all_new, campaign.width,
+  Simulator simulator(*system.model, {campaign.seed, StartCondition::all_new, campaign.simd_width,
                                       std::min(campaign.horizon_s, 1e12)});
   simulator.set_hook(&counter);
-  const double most_events = kCensus_us / effort_of_event_us(system);
+  const double max_events = kCensusBudget_us / cpu_per_event_us(system);
   double runs = 0.0;
   for (std::uint32_t i = 0;
-       i < kMostCensusRuns && static_cast<double>(simulator.events()) < most_events; ++i) {
-    simulator.begin(kCensusRun + i);
-    bool goes_on = true;
-    while (goes_on && simulator.events() < kMostCensusEvents &&
+       i < kMaxCensusRuns && static_cast<double>(simulator.event_count()) < max_events; ++i) {
+    simulator.begin_run(kFirstCensusRun + i);
+    bool is_unfinished = true;
+    while (is_unfinished && simulator.event_count() < kMaxCensusEvents &&
            !cancelled.load(std::memory_order_relaxed)) {
-      goes_on = simulator.step(campaign.horizon_s);
+      is_unfinished = simulator.step(campaign.horizon_s);
     }
-    runs += goes_on ? std::max(1e-9, simulator.now().now_s / campaign.horizon_s) : 1.0;
+    runs +=
+        is_unfinished ? std::max(1e-9, simulator.current_state().now_s / campaign.horizon_s) : 1.0;
   }
   for (double& count : counter.counts) count /= runs;
-  return {std::move(counter.counts), static_cast<double>(simulator.events()) / runs};
+  return {std::move(counter.counts), static_cast<double>(simulator.event_count()) / runs};
 }
 
-EpisodeRules choose_episode_rules(const System& system, const SourceList& sources,
+EpisodeRules choose_episode_rules(const System& system, const RandomSourceList& sources,
                                   const FailureSets& sets, const Campaign& campaign,
-                                  const DrawCensus& census, double rare_per_run) {
+                                  const DrawCensus& census, double rare_below_per_run) {
   EpisodeRules rules;
-  rules.onsets.resize(sources.onsets(), EpisodeRules::Adopts::nothing);
-  rules.is_watched.resize(sources.onsets());
-  std::vector<Adopter> adopters;
+  rules.adoption_by_onset.resize(sources.onset_count(), EpisodeRules::Adoption::none);
+  rules.boosts_arrivals.resize(sources.onset_count());
+  std::vector<AdopterCandidate> adopters;
   for (std::uint32_t i = 0; i < sources.size(); ++i) {
     const RandomSource& source = sources[i];
     double active_s = 0.0;
-    rules.sources.push_back(rule_of(*system.model, sources, source, campaign,
-                                    census.draws_per_run[i], rare_per_run, active_s));
-    // A failure or a surge adopts as an impaired part, whether it begins an episode or not.
+    rules.by_source.push_back(make_source_rule(*system.model, sources, source, campaign,
+                                               census.draws_per_run[i], rare_below_per_run,
+                                               active_s));
+    // A failure or a surge adopts as an impaired part, not as an episode, so it is added below.
     const bool is_part =
         source.kind == RandomSource::Kind::early_failure ||
         (source.kind == RandomSource::Kind::arrival && sources.is_mode(source.slot));
-    if (!rules.sources.back().is_rare || is_part) continue;
+    if (!rules.by_source.back().is_rare || is_part) continue;
     adopters.push_back({false, active_s / campaign.horizon_s, 0, i});
   }
-  for (const FailureMode& mode : sets.modes()) {
-    const bool is_surge = contains(sources.rare_surges(), mode.part - sources.components());
+  for (const ForcibleFailure& mode : sets.modes()) {
+    const bool is_surge =
+        contains(sources.rare_surge_triggers(), mode.part - sources.component_count());
     if (!sources.is_mode(mode.slot) && !is_surge) continue;
     if (is_surge) {
-      const std::uint32_t source = sources.source_of_trigger(mode.part - sources.components());
-      std::erase_if(adopters, [&](const Adopter& adopter) { return adopter.source == source; });
+      const std::uint32_t source = sources.source_of_trigger(mode.part - sources.component_count());
+      std::erase_if(adopters,
+                    [&](const AdopterCandidate& adopter) { return adopter.source == source; });
     }
-    adopters.push_back({!sets.of(mode.part).empty(), mode.per_s * sets.lasts_s(mode), mode.onset});
+    adopters.push_back({!sets.sets_containing(mode.part).empty(),
+                        mode.rate_per_s * sets.impaired_time_s(mode), mode.onset});
   }
   choose_adopters(std::move(adopters), rules);
   return rules;

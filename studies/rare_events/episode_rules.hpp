@@ -1,4 +1,4 @@
-// Chooses the rules for episodes: which draws count as rare, and which causes adopt later failures.
+// Chooses the `EpisodeRules`: which draws count as rare, and which causes adopt later failures.
 #pragma once
 
 #include <atomic>
@@ -7,18 +7,18 @@
 
 namespace nines {
 
-/// What a few plain runs have shown of a model.
+/// Mean numbers of draws and events, measured in a few plain runs of a model.
 struct DrawCensus {
   std::vector<double> draws_per_run;  ///< by source
-  double events_per_run = 0.0;        ///< without the warm-up
+  double events_per_run = 0.0;        ///< excluding the warm-up
 };
 
-DrawCensus take_census(const System& system, const SourceList& sources, const Campaign& campaign,
-                       const std::atomic<bool>& cancelled);
+DrawCensus count_draws(const System& system, const RandomSourceList& sources,
+                       const Campaign& campaign, const std::atomic<bool>& cancelled);
 
-/// A source is rare if a run has it fewer than `rare_per_run` times.
-EpisodeRules choose_episode_rules(const System& system, const SourceList& sources,
+/// Returns the rules. A source is rare if it occurs fewer than `rare_below_per_run` times per run.
+EpisodeRules choose_episode_rules(const System& system, const RandomSourceList& sources,
                                   const FailureSets& sets, const Campaign& campaign,
-                                  const DrawCensus& census, double rare_per_run);
+                                  const DrawCensus& census, double rare_below_per_run);
 
 }  // namespace nines

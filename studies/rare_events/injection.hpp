@@ -1,4 +1,4 @@
-// Search for failure sets by fault injection. It ignores failure rates, so it finds the sets of
+// Searches for failure sets by fault injection. It ignores failure rates, so it finds the sets of
 // rare failures and of load surges, which frequent failures hide in accelerated runs. Unlike the
 // structural analysis, its cost hardly grows with the size of the model.
 #pragma once
@@ -9,10 +9,11 @@
 
 namespace nines {
 
-/// Injects failures of equal components, alone, with each surge and in random mixes. Adds the sets
-/// that would make a noticeable share of a harm. `topology` may be null; its links tell core
-/// devices from others of the same type.
-void inject_failures(const System& system, const SourceList& sources, const Topology* topology,
-                     std::uint64_t seed, const std::atomic<bool>& cancelled, FailureSets& sets);
+/// Injects failures of identical components: alone, with each surge, and in random mixes. Adds the
+/// sets that would cause a noticeable share of a harm. `topology` may be null; its links
+/// distinguish core devices from others of the same type.
+void search_by_injection(const System& system, const RandomSourceList& sources,
+                         const Topology* topology, std::uint64_t seed,
+                         const std::atomic<bool>& cancelled, FailureSets& sets);
 
 }  // namespace nines

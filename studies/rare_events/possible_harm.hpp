@@ -1,5 +1,5 @@
-// Possible harm: a bound on what the sources of randomness can add that were neither sampled often
-// enough nor forced. It assumes the worst, that each event takes the service down while it lasts.
+// Bounds the harm that can come from random sources that were neither sampled often enough nor
+// forced. It assumes the worst case: each event takes the service down for as long as it lasts.
 #pragma once
 
 #include <functional>
@@ -10,29 +10,29 @@
 
 namespace nines {
 
-/// Events of one source and its peers that the runs may have missed.
+/// Events of one peer group of sources that the runs may have missed.
 struct PossibleHarm {
   std::string name;
-  double per_run = 0.0;  ///< their rate, or the highest rate at which all runs could miss them
-  double lasts_s = 0.0;
+  double events_per_run = 0.0;  ///< their rate, or the highest rate that all runs could miss
+  double duration_s = 0.0;
   bool destroys_data = false;
 };
 
-/// Returns the sources of an outcome that are not accounted for: all if rare-event sampling was due
-/// and has not checked them, else the rare arrivals that cannot be forced.
-std::vector<PossibleHarm> unaccounted_sources(const System& system, const Campaign& campaign,
-                                              const Outcome& outcome);
+/// Returns the sources whose harm is not accounted for: all of them if the rare-event check has not
+/// finished, else the rare arrivals that cannot be forced. Empty if no check was required.
+std::vector<PossibleHarm> unchecked_sources(const System& system, const Campaign& campaign,
+                                            const CampaignOutcome& outcome);
 
 struct HarmBound {
-  double per_run = 0.0;
-  std::string name;             ///< of the source that adds most
-  double events_per_run = 0.0;  ///< of that source
+  double harm_per_run = 0.0;
+  std::string worst_source_name;      ///< the source that adds the most harm
+  double worst_source_per_run = 0.0;  ///< events of that source per run
 };
 
-/// Returns the most harm that the sources can add together. `amount_of` gives the harm of one
-/// event. Events no larger than `largest_seen` count as sampled.
-HarmBound bound_of(std::vector<PossibleHarm> sources,
-                   const std::function<double(const PossibleHarm&)>& amount_of, double largest_seen,
-                   double most_events_per_run);
+/// Returns the most harm that `sources` can add together in at most `max_events_per_run` events.
+/// Events no larger than `largest_seen` count as already sampled.
+HarmBound compute_harm_bound(std::vector<PossibleHarm> sources,
+                             const std::function<double(const PossibleHarm&)>& harm_per_event,
+                             double largest_seen, double max_events_per_run);
 
 }  // namespace nines

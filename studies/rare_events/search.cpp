@@ -4,196 +4,209 @@
 #include <cmath>
 
 #include "engine/base/hash.hpp"
-#include "studies/estimate/effort.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/attribution/attribution.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::uint32_t kSearchRun = 0xD0000000U;
-constexpr double kGlance_us = 1.5e3;  // effort of a round that finds next to nothing
-constexpr double kRound_us = 2e4;     // of any round, at most
-constexpr std::size_t kNextToNone = 5;
-constexpr std::size_t kEnoughFound = 300;  // outages of a service in one round
-constexpr std::size_t kEnoughLosses = 30;
-constexpr std::size_t kEachSet = 4;  // times that a round finds each set, on average
-constexpr double kShorter = 3.0;     // lives of each round than of the last
-constexpr std::size_t kMostOrders = 2'000;
-constexpr int kMostRounds = 14;
-constexpr std::uint64_t kMostSearches = 5;
-constexpr double kNextToNothing = 0.01;  // of the downtime of any service, about
+constexpr std::uint32_t kFirstSearchRun = 0xD0000000U;
+constexpr double kMinRoundBudget_us = 1.5e3;  // CPU time of a round that finds almost nothing
+constexpr double kMaxRoundBudget_us = 2e4;
+constexpr std::size_t kMinFindsToContinue = 5;
+constexpr std::size_t kTargetOutagesPerRound = 300;
+constexpr std::size_t kTargetLossesPerRound = 30;
+constexpr std::size_t kTargetFindsPerSet = 4;  // on average, in one round
+constexpr double kAccelerationPerRound = 3.0;  // each round divides the times to failure by this
+constexpr std::size_t kMaxFailureOrders = 2'000;
+constexpr int kMaxSearchRounds = 14;
+constexpr std::uint64_t kMaxSearches = 5;
+// The search stops once new sets cause at most this share of each service's downtime.
+constexpr double kNegligibleNewShare = 0.01;
 
-class SetSearch {
+class FailureSetSearch {
  public:
-  SetSearch(const System& system, const SourceList& sources, const std::atomic<bool>& cancelled,
-            FailureSets& sets)
+  FailureSetSearch(const System& system, const RandomSourceList& sources,
+                   const std::atomic<bool>& cancelled, FailureSets& sets)
       : system_(system),
         cancelled_(cancelled),
         sets_(sets),
-        ledger_(system, sources, nullptr, questions_),
-        found_in_all_(ledger_.harms.count()),
-        after_s_(sources.onsets()),
-        down_s_(after_s_.size()),
-        onsets_(after_s_.size()) {
-    ledger_.found = [this](std::size_t harm, const CutSet& parts) {
-      if (is_done_[harm]) return;
+        ledger_(system, sources, nullptr, measure_options_),
+        total_finds_(ledger_.harm_index.count()),
+        recovery_sum_s_(sources.onset_count()),
+        down_sum_s_(recovery_sum_s_.size()),
+        onset_counts_(recovery_sum_s_.size()) {
+    ledger_.on_set_found = [this](std::size_t harm, const CutSet& parts) {
+      if (is_harm_done_[harm]) return;
       sets_.add(harm, parts);
-      found_[harm] += parts.size() > 1 ? 1 : 0;
+      round_finds_[harm] += parts.size() > 1 ? 1 : 0;
     };
-    ledger_.is_known = [&sets](std::size_t harm, const CutSet& parts) {
-      return sets.has_part_of(harm, parts);
+    ledger_.contains_known_set = [&sets](std::size_t harm, const CutSet& parts) {
+      return sets.contains_known_set(harm, parts);
     };
   }
 
-  /// Lives get shorter round by round. Later searches leave out the rounds that found little.
+  /// Runs rounds with ever shorter times to failure. Later calls skip the rounds that found little.
   void search(std::uint64_t seed) {
-    is_done_.assign(ledger_.harms.count(), false);
-    std::vector<int> fruitful;
+    is_harm_done_.assign(ledger_.harm_index.count(), false);
+    std::vector<int> productive_rounds;
     for (const int round : rounds_) {
-      const bool was_swamped = run(seed, round) > 0.6;
-      bool goes_on = false;
-      bool bore_fruit = false;
-      for (std::size_t harm = 0; harm < is_done_.size(); ++harm) {
-        found_in_all_[harm] += found_[harm];
-        is_done_[harm] = is_done_[harm] || found_[harm] >= enough(harm);
-        goes_on = goes_on || is_sought(harm);
-        bore_fruit =
-            bore_fruit || (ledger_.harms.is_downtime(harm) && 3 * found_[harm] >= kEnoughFound);
+      const bool was_saturated = run_round(seed, round) > 0.6;
+      bool should_continue = false;
+      bool was_productive = false;
+      for (std::size_t harm = 0; harm < is_harm_done_.size(); ++harm) {
+        total_finds_[harm] += round_finds_[harm];
+        is_harm_done_[harm] = is_harm_done_[harm] || round_finds_[harm] >= target_finds(harm);
+        should_continue = should_continue || needs_more_finds(harm);
+        was_productive = was_productive || (ledger_.harm_index.is_downtime(harm) &&
+                                            3 * round_finds_[harm] >= kTargetOutagesPerRound);
       }
-      if (bore_fruit) fruitful.push_back(round);
-      if (!goes_on || was_swamped) break;
+      if (was_productive) productive_rounds.push_back(round);
+      if (!should_continue || was_saturated) break;
     }
-    if (!fruitful.empty()) rounds_ = fruitful;
-    for (std::uint32_t i = 0; i < after_s_.size(); ++i) {
+    if (!productive_rounds.empty()) rounds_ = productive_rounds;
+    for (std::uint32_t i = 0; i < recovery_sum_s_.size(); ++i) {
       const std::vector<Mode>& modes = system_.model->modes;
-      const bool waits = i < modes.size() && modes[i].repair_start != RepairStart::at_once;
-      const double count = std::max(1.0, onsets_[i]);
-      sets_.set_times(i, waits ? down_s_[i] / count : 0.0, after_s_[i] / count);
+      const bool waits_for_crew =
+          i < modes.size() && modes[i].repair_start != RepairStart::immediate;
+      const double count = std::max(1.0, onset_counts_[i]);
+      sets_.set_mean_times(i, waits_for_crew ? down_sum_s_[i] / count : 0.0,
+                           recovery_sum_s_[i] / count);
     }
-    sets_.weigh();
+    sets_.update_importance();
   }
 
-  /// In a round of its own: until a wait is known as usual, it would be taken for that of a set.
-  void learn_waits(std::uint64_t seed) {
-    is_done_.assign(ledger_.harms.count(), true);
-    ledger_.learns_waits = true;
-    run(seed, 0);
-    ledger_.learns_waits = false;
-    sets_.set_usual_waits(ledger_.usual_waits);
+  /// Learns, at the true failure rates, which delays follow a single failure. It needs a round of
+  /// its own, because until then such a delay would be mistaken for a failure set.
+  void learn_single_failure_delays(std::uint64_t seed) {
+    is_harm_done_.assign(ledger_.harm_index.count(), true);
+    ledger_.is_learning_delays = true;
+    run_round(seed, 0);
+    ledger_.is_learning_delays = false;
+    sets_.set_single_failure_delays(ledger_.single_failure_delays);
   }
 
-  /// Destroys the data of the members of a group, in random orders, until all of it is lost. Short
-  /// lives hardly show that: the members are down by their other failures first.
-  void destroy_data(std::size_t group, std::uint64_t seed) {
-    std::vector<const FailureMode*> modes;
-    for (const FailureMode& mode : sets_.modes()) {
-      if (mode.destroys_data && ledger_.is_member[group][mode.part]) modes.push_back(&mode);
+  /// Destroys the data of a group's members, in random orders, until all of it is lost. Accelerated
+  /// runs rarely show such a loss, because other failures take the members down first.
+  void find_data_loss_sets(std::size_t group, std::uint64_t seed) {
+    std::vector<const ForcibleFailure*> modes;
+    for (const ForcibleFailure& mode : sets_.modes()) {
+      if (mode.destroys_data && ledger_.is_group_member[group][mode.part]) modes.push_back(&mode);
     }
-    if (modes.empty() || !system_.groups[group].copies) return;
-    const std::size_t loss = ledger_.harms.data_loss(group);
-    is_done_.assign(ledger_.harms.count(), true);
-    is_done_[loss] = false;
-    found_.assign(is_done_.size(), 0);
-    HarmAttribution harm(ledger_);
-    Simulator simulator(*system_.model, {seed}, {&harm});
+    if (modes.empty() || !system_.groups[group].replication) return;
+    const std::size_t loss = ledger_.harm_index.data_loss(group);
+    is_harm_done_.assign(ledger_.harm_index.count(), true);
+    is_harm_done_[loss] = false;
+    round_finds_.assign(is_harm_done_.size(), 0);
+    HarmAttribution attribution(ledger_);
+    Simulator simulator(*system_.model, {seed}, {&attribution});
     for (std::uint32_t i = 0;
-         i < std::min(kMostOrders, kEachSet * (2 + sets_.count(loss))) && !cancelled_; ++i) {
-      const auto place = [&](const FailureMode* mode) {
-        return mix(mix(seed, i), index(mode->slot));
+         i < std::min(kMaxFailureOrders, kTargetFindsPerSet * (2 + sets_.set_count(loss))) &&
+         !cancelled_;
+         ++i) {
+      const auto sort_key = [&](const ForcibleFailure* mode) {
+        return hash_mix(hash_mix(seed, i), index(mode->slot));
       };
-      std::sort(modes.begin(), modes.end(), [&](auto* a, auto* b) { return place(a) < place(b); });
+      std::sort(modes.begin(), modes.end(),
+                [&](auto* a, auto* b) { return sort_key(a) < sort_key(b); });
       ledger_.clear();
-      simulator.begin(kSearchRun + i);
-      harm.open(simulator, Start::all_new);
-      for (const FailureMode* mode : modes) {
-        if (ledger_.amounts[loss] > 0 || harm.impaired().all().size() == FailureSets::kMostParts)
+      simulator.begin_run(kFirstSearchRun + i);
+      attribution.begin_trunk(simulator, StartCondition::all_new);
+      for (const ForcibleFailure* mode : modes) {
+        if (ledger_.harm_totals[loss] > 0 ||
+            attribution.impaired().all().size() == FailureSets::kMaxSetSize)
           break;
-        simulator.inject(ModeId(mode->onset));
-        harm.look(simulator.moment());
+        simulator.inject_failure(ModeId(mode->onset));
+        attribution.end_instant(simulator.snapshot());
       }
     }
   }
 
-  std::size_t found(std::size_t harm) const { return found_in_all_[harm]; }
+  std::size_t total_finds(std::size_t harm) const { return total_finds_[harm]; }
 
  private:
   static std::vector<int> all_rounds() {
     std::vector<int> rounds;
-    for (int round = 0; round < kMostRounds; ++round) rounds.push_back(round);
+    for (int round = 0; round < kMaxSearchRounds; ++round) rounds.push_back(round);
     return rounds;
   }
-  std::size_t enough(std::size_t harm) const {
-    const bool is_downtime = ledger_.harms.is_downtime(harm) && !system_.services[harm].part_of;
-    return std::max(is_downtime ? kEnoughFound : kEnoughLosses, kEachSet * sets_.count(harm));
+  std::size_t target_finds(std::size_t harm) const {
+    const bool is_downtime = ledger_.harm_index.is_downtime(harm) && !system_.services[harm].parent;
+    return std::max(is_downtime ? kTargetOutagesPerRound : kTargetLossesPerRound,
+                    kTargetFindsPerSet * sets_.set_count(harm));
   }
-  /// Other harm shows on the way to an outage, or by `destroy_data`.
-  bool is_sought(std::size_t harm) const {
-    const Harms& harms = ledger_.harms;
-    if (is_done_[harm] || harm >= harms.data_loss(0)) return false;
-    if (harm < harms.lost_writes(0)) return harms.is_downtime(harm);
-    const CompiledGroup& group = system_.groups[harm - harms.lost_writes(0)];
-    return group.copies && group.copies->counted();
+  /// Only downtime and lost writes drive the search. Other harm is found along the way.
+  bool needs_more_finds(std::size_t harm) const {
+    const HarmIndex& harm_index = ledger_.harm_index;
+    if (is_harm_done_[harm] || harm >= harm_index.data_loss(0)) return false;
+    if (harm < harm_index.lost_writes(0)) return harm_index.is_downtime(harm);
+    const CompiledGroup& group = system_.groups[harm - harm_index.lost_writes(0)];
+    return group.replication && group.replication->has_workload();
   }
-  bool is_worth_more() const {
-    for (std::size_t harm = 0; harm < found_.size(); ++harm) {
-      if (is_sought(harm) && found_[harm] >= kNextToNone && found_[harm] < enough(harm))
+  bool should_extend_round() const {
+    for (std::size_t harm = 0; harm < round_finds_.size(); ++harm) {
+      if (needs_more_finds(harm) && round_finds_[harm] >= kMinFindsToContinue &&
+          round_finds_[harm] < target_finds(harm))
         return true;
     }
     return false;
   }
 
-  /// Returns the mean share of the components that may fail which were impaired.
-  double run(std::uint64_t seed, int round) {
+  /// Runs one round. Returns the mean share of the fallible components that were impaired.
+  double run_round(std::uint64_t seed, int round) {
     ledger_.clear();
-    found_.assign(is_done_.size(), 0);
-    HarmAttribution harm(ledger_);
-    Simulator simulator(
-        *system_.model,
-        {seed, Start::all_new, Width::automatic, kYear_s, std::pow(kShorter, round)}, {&harm});
-    std::uint32_t number = kSearchRun + static_cast<std::uint32_t>(round);
-    const double event_us = effort_of_event_us(system_);
-    // The more parts are down, the fewer states the evaluations have seen before.
-    const double of_new_state =
+    round_finds_.assign(is_harm_done_.size(), 0);
+    HarmAttribution attribution(ledger_);
+    Simulator simulator(*system_.model,
+                        {seed, StartCondition::all_new, SimdWidth::automatic, kYear_s,
+                         std::pow(kAccelerationPerRound, round)},
+                        {&attribution});
+    std::uint32_t run_number = kFirstSearchRun + static_cast<std::uint32_t>(round);
+    const double event_us = cpu_per_event_us(system_);
+    // The more parts are down, the more often an evaluation misses its cache.
+    const double new_state_cost_factor =
         system_.model->evaluations.empty() ? 0.0 : std::max(2.0, 4.0 * event_us);
     double spent_us = 0.0;
-    double look_at_us = ledger_.learns_waits ? 4.0 * kGlance_us : kGlance_us;
-    double impaired = 0.0;
+    double next_check_us =
+        ledger_.is_learning_delays ? 4.0 * kMinRoundBudget_us : kMinRoundBudget_us;
+    double impaired_sum = 0.0;
     int steps = 0;
-    for (bool begins = true; !cancelled_.load(std::memory_order_relaxed);) {
-      if (begins) {  // also where nothing is repaired, and all has failed
-        simulator.begin(number += kMostRounds);
-        harm.open(simulator, Start::all_new);
+    for (bool needs_new_run = true; !cancelled_.load(std::memory_order_relaxed);) {
+      if (needs_new_run) {  // at the start, and whenever a run has no events left
+        simulator.begin_run(run_number += kMaxSearchRounds);
+        attribution.begin_trunk(simulator, StartCondition::all_new);
       }
-      begins = !step(simulator, harm);
-      const auto now = static_cast<double>(harm.impaired().all().size());
-      impaired += now;
+      needs_new_run = !step_and_measure(simulator, attribution);
+      const auto impaired_count = static_cast<double>(attribution.impaired().all().size());
+      impaired_sum += impaired_count;
       ++steps;
-      spent_us += event_us * (1.0 + of_new_state * std::max(0.0, now - 1.0));
-      if (spent_us < look_at_us) continue;
-      if (spent_us >= kRound_us || !is_worth_more()) break;
-      look_at_us += kGlance_us;
+      spent_us += event_us * (1.0 + new_state_cost_factor * std::max(0.0, impaired_count - 1.0));
+      if (spent_us < next_check_us) continue;
+      if (spent_us >= kMaxRoundBudget_us || !should_extend_round()) break;
+      next_check_us += kMinRoundBudget_us;
     }
-    double fallible = 0.0;
+    double fallible_count = 0.0;
     for (std::uint32_t c = 0; c < system_.model->components.size(); ++c) {
-      fallible += sets_.modes_of(c).empty() ? 0.0 : 1.0;
+      fallible_count += sets_.mode_indices_of(c).empty() ? 0.0 : 1.0;
     }
-    return impaired / std::max(1.0, steps * fallible);
+    return impaired_sum / std::max(1.0, steps * fallible_count);
   }
 
-  /// Times are taken from the first onsets: later rounds drag them out.
-  bool step(Simulator& simulator, HarmAttribution& harm) {
+  /// Simulates one instant. Only the first onsets are timed, as later rounds inflate the times.
+  bool step_and_measure(Simulator& simulator, HarmAttribution& attribution) {
     constexpr double kEnoughOnsets = 30.0;
-    const double before_s = simulator.now().now_s;
+    const double before_s = simulator.current_state().now_s;
     if (!simulator.step(kNever)) return false;
-    const double now_s = simulator.now().now_s;
-    for (const ImpairedParts::Part& part : harm.impaired().all()) {
-      if (onsets_[part.onset] >= kEnoughOnsets) continue;
-      (part.is_up ? after_s_ : down_s_)[part.onset] += now_s - before_s;
+    const double now_s = simulator.current_state().now_s;
+    for (const ImpairedParts::Part& part : attribution.impaired().all()) {
+      if (onset_counts_[part.onset] >= kEnoughOnsets) continue;
+      (part.is_up ? recovery_sum_s_ : down_sum_s_)[part.onset] += now_s - before_s;
     }
-    harm.look(simulator.moment());
-    for (const ImpairedParts::Part& part : harm.impaired().all()) {
-      if (part.owner == now_s && onsets_[part.onset] < kEnoughOnsets) onsets_[part.onset] += 1.0;
+    attribution.end_instant(simulator.snapshot());
+    for (const ImpairedParts::Part& part : attribution.impaired().all()) {
+      if (part.owner == now_s && onset_counts_[part.onset] < kEnoughOnsets)
+        onset_counts_[part.onset] += 1.0;
     }
     return true;
   }
@@ -201,46 +214,49 @@ class SetSearch {
   const System& system_;
   const std::atomic<bool>& cancelled_;
   FailureSets& sets_;
-  Questions questions_;
-  Ledger ledger_;
+  MeasureOptions measure_options_;
+  HarmLedger ledger_;
   std::vector<int> rounds_ = all_rounds();
-  // By harm.
-  std::vector<bool> is_done_;
-  std::vector<std::size_t> found_;  ///< in this round, of several parts
-  std::vector<std::size_t> found_in_all_;
-  // By onset.
-  std::vector<double> after_s_;
-  std::vector<double> down_s_;
-  std::vector<double> onsets_;
+  // Indexed by kind of harm.
+  std::vector<bool> is_harm_done_;
+  std::vector<std::size_t> round_finds_;  ///< multi-part sets seen in this round, with repeats
+  std::vector<std::size_t> total_finds_;
+  // Indexed by onset.
+  std::vector<double> recovery_sum_s_;
+  std::vector<double> down_sum_s_;
+  std::vector<double> onset_counts_;
 };
 
 }  // namespace
 
 void add_cut_sets(const Topology& topology, const System& system, FailureSets& sets) {
   for (std::size_t s = 0; s < system.services.size(); ++s) {
-    for (const CutSet& cut : small_cut_sets(topology, system, s)) sets.add(Harms::downtime(s), cut);
+    for (const CutSet& cut : small_cut_sets(topology, system, s))
+      sets.add(HarmIndex::downtime(s), cut);
   }
 }
 
-std::vector<double> search_for_sets(const System& system, const SourceList& sources,
+std::vector<double> search_for_sets(const System& system, const RandomSourceList& sources,
                                     std::uint64_t seed, const std::atomic<bool>& cancelled,
                                     FailureSets& sets) {
-  std::vector<double> missing(system.services.size());
-  SetSearch search(system, sources, cancelled, sets);
-  if (!system.model->reactions.empty()) search.learn_waits(seed);
-  for (std::size_t g = 0; g < system.groups.size(); ++g) search.destroy_data(g, seed);
-  for (std::uint64_t i = 0; i < kMostSearches; ++i) {
-    const std::size_t known = sets.all().size();
+  std::vector<double> undiscovered_share(system.services.size());
+  FailureSetSearch search(system, sources, cancelled, sets);
+  if (!system.model->reactions.empty()) search.learn_single_failure_delays(seed);
+  for (std::size_t g = 0; g < system.groups.size(); ++g) search.find_data_loss_sets(g, seed);
+  for (std::uint64_t i = 0; i < kMaxSearches; ++i) {
+    const std::size_t known_count = sets.all().size();
     search.search(seed + i);
-    for (std::size_t s = 0; s < missing.size(); ++s) missing[s] = sets.share_from(known, s);
-    const auto is_little = [](double share) { return share <= kNextToNothing; };
-    if (std::all_of(missing.begin(), missing.end(), is_little)) break;
+    for (std::size_t s = 0; s < undiscovered_share.size(); ++s)
+      undiscovered_share[s] = sets.harm_share_from(known_count, s);
+    const auto is_negligible = [](double share) { return share <= kNegligibleNewShare; };
+    if (std::all_of(undiscovered_share.begin(), undiscovered_share.end(), is_negligible)) break;
   }
-  // The rule of three: a set with a larger share would have come up, at a confidence of 95 %.
-  for (std::size_t s = 0; s < missing.size(); ++s) {
-    if (search.found(s) > 0) missing[s] += 3.0 / static_cast<double>(search.found(s));
+  // Rule of three: with 95 % confidence, a set with a share above 3 / n would have been seen.
+  for (std::size_t s = 0; s < undiscovered_share.size(); ++s) {
+    if (search.total_finds(s) > 0)
+      undiscovered_share[s] += 3.0 / static_cast<double>(search.total_finds(s));
   }
-  return missing;
+  return undiscovered_share;
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Search: finds failure sets in the structure, and in runs whose lives are so short that failures
-// meet all the time.
+// Searches for failure sets in the structure of the topology, and in accelerated runs, whose times
+// to failure are so short that failures overlap all the time.
 #pragma once
 
 #include <atomic>
@@ -9,13 +9,12 @@
 
 namespace nines {
 
-/// Adds the minimal cut sets that the structure shows within milliseconds.
+/// Adds the small minimal cut sets that structural analysis finds within milliseconds.
 void add_cut_sets(const Topology& topology, const System& system, FailureSets& sets);
 
-/// Searches in a fixed number of events, until a search finds next to nothing new. Returns, by
-/// service, about which share of its outages by several parts may be of sets that are still
-/// missing.
-std::vector<double> search_for_sets(const System& system, const SourceList& sources,
+/// Repeats accelerated searches, each with a fixed budget, until one finds almost nothing new.
+/// Returns, by service, the estimated share of multi-failure outages whose sets are still unknown.
+std::vector<double> search_for_sets(const System& system, const RandomSourceList& sources,
                                     std::uint64_t seed, const std::atomic<bool>& cancelled,
                                     FailureSets& sets);
 

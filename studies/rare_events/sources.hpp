@@ -1,5 +1,6 @@
-// The sources of randomness of a compiled system: everything that can start or prolong harm. The
-// list is made from the failure modes and from what each mechanism declares in `Reaction::declare`.
+// Lists the sources of randomness of a compiled system: everything that can start or prolong harm
+// (downtime, failed requests, lost data). They are the failure modes, and the draws that each
+// mechanism declares in `Reaction::declare_randomness`.
 #pragma once
 
 #include <cstdint>
@@ -16,95 +17,103 @@ struct RandomSource {
   enum class Kind : std::uint8_t {
     arrival,        ///< a failure mode, or a trigger that fires at random
     early_failure,  ///< any failure shortly before a scheduled trigger
-    chance,         ///< the unlikely outcome of a choice
-    tail,           ///< an unusually long repair, failover or other duration
-    stock,          ///< an empty stock of spare parts
+    /// The low-probability outcome of a random choice, such as a failed failover.
+    unlikely_outcome,
+    long_tail,    ///< an unusually long repair, failover or other duration
+    spare_stock,  ///< an empty stock of spare parts
   };
   Kind kind = Kind::arrival;
-  std::string name;             ///< "room/fire", "db: manual failover"
-  SlotId slot = kNone<SlotId>;  ///< of the mode or trigger; for a tail, the mode that is repaired
-  LawId law = kNone<LawId>;     ///< the time between arrivals, or the duration that has the tail
-  double probability = 1.0;     ///< of a chance
-  /// Rate of the arrivals, or of the scheduled trigger. For chances, tails and stocks it is the
-  /// rate of the draws if that is known, and else the rate of all arrivals together.
-  double per_s = 0.0;
-  double lasts_s = 0.0;          ///< about how long the harm lasts, if there is any
-  bool has_density = false;      ///< of an arrival: it has a hazard rate, so it can be forced
-  bool is_heavy = false;         ///< of a tail: it is longer than an exponential one
-  bool is_redrawn = false;       ///< of a tail: a repair that branches at the failure draw again
-  std::uint32_t peer_group = 0;  ///< sources that differ only by a number, like web-1 and web-2
+  std::string name;             ///< for warnings, e.g. "room/fire" or "db: manual failover"
+  SlotId slot = kNone<SlotId>;  ///< of the failure mode or trigger; for a tail, the repaired mode
+  /// Time between arrivals, or the duration with the tail.
+  DistributionId distribution = kNone<DistributionId>;
+  double probability = 1.0;  ///< of the outcome if `kind` is `unlikely_outcome`, else 1
+  /// Rate of the arrivals or of the scheduled trigger. For the other kinds, the rate of the draws
+  /// if it is known, and else the total rate of all arrivals.
+  double rate_per_s = 0.0;
+  double harm_duration_s = 0.0;  ///< approximate duration of the harm, if the event does any
+  bool has_density = false;      ///< arrivals only: a hazard rate exists, so it can be forced
+  bool is_heavy_tailed = false;  ///< tails only: heavier than an exponential tail
+  /// Tails only: branches split off at the failure redraw this time.
+  bool is_redrawn_repair = false;
+  std::uint32_t peer_group = 0;  ///< shared by sources that differ only by a number: web-1, web-2
 };
 
-/// Also numbers what can be impaired. A *part* is a component or, after all components, a trigger:
-/// a load surge is impaired while it lasts. An *onset* is one way to become impaired: a failure
-/// mode; then maintenance or a surge, one per part; then an order of a spare, one per stock.
-class SourceList {
+/// Holds the random sources, and numbers the parts and onsets. A *part* is anything that can be
+/// impaired: first the components, then the triggers (a load surge is impaired while it lasts). An
+/// *onset* is one way to become impaired: first the failure modes, then one per part for
+/// maintenance or a surge, then one per spare stock for the order of a spare.
+class RandomSourceList {
  public:
-  explicit SourceList(const System& system);
+  explicit RandomSourceList(const System& system);
 
-  const std::vector<RandomSource>& all() const { return all_; }
-  const RandomSource& operator[](std::uint32_t source) const { return all_[source]; }
-  std::uint32_t size() const { return static_cast<std::uint32_t>(all_.size()); }
-  std::uint32_t peer_groups() const { return peer_groups_; }
+  const std::vector<RandomSource>& all() const { return sources_; }
+  const RandomSource& operator[](std::uint32_t source) const { return sources_[source]; }
+  std::uint32_t size() const { return static_cast<std::uint32_t>(sources_.size()); }
+  std::uint32_t peer_group_count() const { return peer_group_count_; }
 
-  // These return kNoSource if there is none.
-  std::uint32_t arrival_of(SlotId slot) const { return arrival_of_slot_[index(slot)]; }
-  std::uint32_t tail_of(LawId law) const { return tail_of_law_[index(law)]; }
-  /// Returns the chance that a choice stands for, and sets `outcome` to its index in `weights`.
-  std::uint32_t chance_of(ReactionId reaction, std::span<const double> weights,
-                          std::size_t& outcome) const;
-  /// The sources of the kind `early_failure`.
-  const std::vector<std::uint32_t>& scheduled() const { return scheduled_; }
+  // These lookups return a source index, or kNoSource if there is no such source.
+  std::uint32_t arrival_source(SlotId slot) const { return arrival_source_by_slot_[index(slot)]; }
+  std::uint32_t tail_source(DistributionId distribution) const {
+    return tail_source_by_distribution_[index(distribution)];
+  }
+  /// Returns the source of a choice's unlikely outcome, and sets `outcome` to that outcome's index.
+  std::uint32_t outcome_source(ReactionId reaction, std::span<const double> weights,
+                               std::size_t& outcome) const;
+  const std::vector<std::uint32_t>& early_failure_sources() const { return early_failure_sources_; }
 
   const std::vector<RandomSources::Trigger>& triggers() const { return triggers_; }
   std::uint32_t source_of_trigger(std::uint32_t trigger) const {
-    return source_of_trigger_[trigger];
+    return source_by_trigger_[trigger];
   }
-  /// Indices of the triggers that are surges, and short enough for failures to meet them rarely.
-  const std::vector<std::uint32_t>& rare_surges() const { return rare_surges_; }
-  const std::vector<RandomSources::Stock>& stocks() const { return stocks_; }
-  bool is_trigger(SlotId slot) const { return is_trigger_[index(slot)] != 0; }
-  bool is_mode(SlotId slot) const { return index(slot) < modes_; }
+  /// Returns the indices of the triggers of load surges so short that failures rarely overlap them.
+  const std::vector<std::uint32_t>& rare_surge_triggers() const { return rare_surge_triggers_; }
+  const std::vector<RandomSources::SpareStock>& stocks() const { return stocks_; }
+  bool is_trigger(SlotId slot) const { return is_trigger_slot_[index(slot)] != 0; }
+  bool is_mode(SlotId slot) const { return index(slot) < mode_count_; }
 
-  std::uint32_t components() const { return components_; }
-  std::uint32_t parts() const { return components_ + static_cast<std::uint32_t>(triggers_.size()); }
-  std::uint32_t onset_of_part(std::uint32_t part) const { return modes_ + part; }
-  std::uint32_t onset_of_stock(std::uint32_t stock) const { return modes_ + parts() + stock; }
-  std::uint32_t onsets() const {
+  std::uint32_t component_count() const { return component_count_; }
+  std::uint32_t part_count() const {
+    return component_count_ + static_cast<std::uint32_t>(triggers_.size());
+  }
+  std::uint32_t onset_of_part(std::uint32_t part) const { return mode_count_ + part; }
+  std::uint32_t onset_of_stock(std::uint32_t spare_stock) const {
+    return mode_count_ + part_count() + spare_stock;
+  }
+  std::uint32_t onset_count() const {
     return onset_of_stock(static_cast<std::uint32_t>(stocks_.size()));
   }
 
  private:
   class Builder;
-  std::uint32_t modes_;
-  std::uint32_t components_;
-  std::uint32_t peer_groups_ = 0;
-  std::vector<RandomSource> all_;
-  std::vector<std::uint32_t> arrival_of_slot_;
-  std::vector<std::uint32_t> tail_of_law_;
-  std::vector<std::vector<std::uint32_t>> chances_of_reaction_;
-  std::vector<std::uint32_t> scheduled_;
+  std::uint32_t mode_count_;
+  std::uint32_t component_count_;
+  std::uint32_t peer_group_count_ = 0;
+  std::vector<RandomSource> sources_;
+  std::vector<std::uint32_t> arrival_source_by_slot_;
+  std::vector<std::uint32_t> tail_source_by_distribution_;
+  std::vector<std::vector<std::uint32_t>> outcome_sources_by_reaction_;
+  std::vector<std::uint32_t> early_failure_sources_;
   std::vector<RandomSources::Trigger> triggers_;
-  std::vector<std::uint32_t> source_of_trigger_;
-  std::vector<std::uint32_t> rare_surges_;
-  std::vector<RandomSources::Stock> stocks_;
-  std::vector<std::uint8_t> is_trigger_;  ///< by slot
+  std::vector<std::uint32_t> source_by_trigger_;
+  std::vector<std::uint32_t> rare_surge_triggers_;
+  std::vector<RandomSources::SpareStock> stocks_;
+  std::vector<std::uint8_t> is_trigger_slot_;
 };
 
-/// Returns false for a sum and for a time that follows the calendar: their CDF is that of a sample.
-bool has_exact_cdf(const Law& law);
+/// Returns false for `sum(...)` and for calendar-based times, whose CDF is estimated from a sample.
+bool has_exact_cdf(const Distribution& distribution);
 
-/// Returns about how often an arrival happens in one run.
+/// Returns the approximate mean number of times that `arrival` occurs in one run.
 double arrivals_per_run(const Model& model, const RandomSource& arrival, const Campaign& campaign);
 
-/// Returns the long-run rate of a renewal process. A time that may never end has no mean: then the
-/// rate is that of the first year.
-double arrivals_per_s(const Law& time_between);
+/// Returns 1 / mean, or the rate in the first year if the mean is infinite.
+double renewal_rate_per_s(const Distribution& interarrival_time);
 
-/// Returns the mean time from a failure until the component is up again, without waits for a crew.
+/// Returns the mean repair time plus the mean restart time, excluding any wait for a repair crew.
 double mean_repair_s(const Model& model, ModeId mode);
 
-/// Returns the name without its digits, which equal components have in common.
+/// Removes the digits from `name`, so that "web-1" and "web-2" compare equal.
 std::string without_digits(std::string name);
 
 }  // namespace nines

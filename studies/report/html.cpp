@@ -9,17 +9,18 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "studies/report/markup.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 #include "studies/report/report.hpp"
 #include "studies/report/study_output.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-constexpr std::size_t kMostInReport = 500;  // of a table; the export has all
+constexpr std::size_t kMaxTableRows = 500;  // `nines study export` has no limit
 
-// Colours are those of the front end's themes.
-constexpr const char* kStyle = R"(
+// The colours match the themes of the GUI.
+constexpr const char* kReportCss = R"(
 :root { --ground: #f6f7f9; --surface: #ffffff; --text: #1d2530; --faint: #5d6978; --line: #d9dee5;
   --accent: #2563c9; --good: #2e7d32; --warm: #9a5b00; --bad: #c62828; }
 .dark { display: none; }
@@ -68,101 +69,88 @@ details summary { cursor: pointer; color: var(--accent); margin: 8px 0; }
 }
 )";
 
-std::string escaped(const std::string& text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
-  }
-  return out;
-}
-
 template <class Format>
-std::string cell(const Estimate& e, Format format, const char* mark = "") {
-  return fmt::format("<td>{} <small>{}{}</small></td>", format(e.value), interval(e, format), mark);
+std::string estimate_cell(const Estimate& e, Format format, const char* mark = "") {
+  return fmt::format("<td>{} <small>{}{}</small></td>", format(e.value), format_interval(e, format),
+                     mark);
 }
 
-/// All designs; of more than are shown those that are down least.
-std::vector<const AnsweredDesign*> down_least(const std::vector<AnsweredDesign>& designs,
-                                              const std::string& service) {
-  std::vector<const AnsweredDesign*> shown;
-  for (const AnsweredDesign& design : designs) shown.push_back(&design);
-  if (shown.size() <= kMostInReport) return shown;
-  const auto down = [&](const AnsweredDesign* design) {
+/// Returns all designs or, if there are too many, the `kMaxTableRows` with the least downtime.
+std::vector<const EstimatedDesign*> designs_to_show(const std::vector<EstimatedDesign>& designs,
+                                                    const std::string& service) {
+  std::vector<const EstimatedDesign*> shown;
+  for (const EstimatedDesign& design : designs) shown.push_back(&design);
+  if (shown.size() <= kMaxTableRows) return shown;
+  const auto unavailability_of = [&](const EstimatedDesign* design) {
     for (const ServiceEstimates& s : design->estimates.services) {
       if (s.name == service) return s.unavailability.value;
     }
     return 1.0;
   };
-  std::ranges::stable_sort(shown, [&](const auto* a, const auto* b) { return down(a) < down(b); });
-  shown.resize(kMostInReport);
+  std::ranges::stable_sort(shown, [&](const auto* a, const auto* b) {
+    return unavailability_of(a) < unavailability_of(b);
+  });
+  shown.resize(kMaxTableRows);
   return shown;
 }
 
-std::string designs_table(const ReportParts& parts, const std::string& service,
-                          const Columns& columns) {
-  const Study& study = *parts.loaded.study;
-  const auto& [losses, currency] = columns;
-  const bool costs = !currency.empty();
+std::string designs_table(const HtmlReportContent& content, const std::string& service,
+                          const OptionalColumns& columns) {
+  const Study& study = *content.loaded.study;
+  const auto& [has_lost_writes, currency] = columns;
+  const bool has_costs = !currency.empty();
   std::string out = "<div class=\"scroll\"><table><thead><tr><th class=\"t\">#</th>";
   for (const Factor& factor : study.factors) {
-    out += "<th class=\"t\">" + escaped(factor.name) + "</th>";
+    out += "<th class=\"t\">" + escape_html(factor.name) + "</th>";
   }
-  const Per& per = parts.answer.designs.front().estimates.per;
-  out += fmt::format("<th>nines</th><th>downtime {0}</th><th>outages {0}</th>", per.text());
-  if (losses) out += fmt::format("<th>lost writes {}</th>", per.text());
-  if (costs) out += fmt::format("<th>{} {}</th>", escaped(currency), per.text());
+  const RateBasis& basis = content.estimates.designs.front().estimates.rate_basis;
+  out += fmt::format("<th>nines</th><th>downtime {0}</th><th>outages {0}</th>", basis.label());
+  if (has_lost_writes) out += fmt::format("<th>lost writes {}</th>", basis.label());
+  if (has_costs) out += fmt::format("<th>{} {}</th>", escape_html(currency), basis.label());
   out += "<th>runs</th></tr></thead><tbody>";
-  const std::size_t all = parts.answer.designs.size();
-  const std::vector<const AnsweredDesign*> shown = down_least(parts.answer.designs, service);
+  const std::size_t design_count = content.estimates.designs.size();
+  const std::vector<const EstimatedDesign*> shown =
+      designs_to_show(content.estimates.designs, service);
   bool any_too_narrow = false;
-  for (const AnsweredDesign* each : shown) {
-    const AnsweredDesign& design = *each;
-    out += fmt::format("<tr><td class=\"t\">{}</td>", design.number + 1);
-    for (const auto& label : labels_of(study, design.number)) {
-      out += "<td class=\"t\">" + (label ? escaped(*label) : std::string("·")) + "</td>";
+  for (const EstimatedDesign* shown_design : shown) {
+    const EstimatedDesign& design = *shown_design;
+    out += fmt::format("<tr><td class=\"t\">{}</td>", design.index + 1);
+    for (const auto& label : level_labels(study, design.index)) {
+      out += "<td class=\"t\">" + (label ? escape_html(*label) : std::string("·")) + "</td>";
     }
-    if (!design.problem.empty()) {
+    if (!design.invalid_reason.empty()) {
       out += fmt::format("<td class=\"t\" colspan=\"{}\">does not work: {}</td></tr>",
-                         4 + (losses ? 1 : 0) + (costs ? 1 : 0), escaped(design.problem));
+                         4 + (has_lost_writes ? 1 : 0) + (has_costs ? 1 : 0),
+                         escape_html(design.invalid_reason));
       continue;
     }
-    Estimates one;  // without the other services: there may be thousands
+    Estimates subset;  // copy only this service, since there may be thousands
     const std::vector<ServiceEstimates>& services = design.estimates.services;
-    const auto own = std::ranges::find(services, service, &ServiceEstimates::name);
-    if (own != services.end()) one.services = {*own};
-    if (losses) one.groups = design.estimates.groups;
-    one.costs = design.estimates.costs;
-    const Estimates told = of_years(std::move(one), per.years());
-    std::uint64_t with_copies = 0;
-    for (const ServiceEstimates& s : told.services) {
-      with_copies = s.runs_with_copies;
-      any_too_narrow = any_too_narrow || is_too_narrow(s);
+    const auto match = std::ranges::find(services, service, &ServiceEstimates::name);
+    if (match != services.end()) subset.services = {*match};
+    if (has_lost_writes) subset.groups = design.estimates.groups;
+    subset.costs = design.estimates.costs;
+    const Estimates scaled = scale_to_period(std::move(subset), basis.period_years());
+    std::uint64_t branch_runs = 0;
+    for (const ServiceEstimates& s : scaled.services) {
+      branch_runs = s.runs_with_branches;
+      any_too_narrow = any_too_narrow || may_underestimate_downtime(s);
       out += std::isinf(s.nines.low) ? "<td>never down</td>"
-             : s.none_seen ? fmt::format("<td>≥ {:.2f}</td>", std::min(kMostNines, s.nines.low))
-                           : cell(s.nines, [](double x) { return nines_text(x); });
-      out += cell(s.downtime_per_year_s, duration, is_too_narrow(s) ? " !" : "");
-      out += cell(s.outages_per_year, number);
+             : s.no_downtime_seen
+                 ? fmt::format("<td>≥ {:.2f}</td>", std::min(kMaxNines, s.nines.low))
+                 : estimate_cell(s.nines, [](double x) { return format_nines(x); });
+      out += estimate_cell(s.downtime_per_year_s, format_duration,
+                           may_underestimate_downtime(s) ? " !" : "");
+      out += estimate_cell(s.outages_per_year, format_number);
     }
-    if (losses) out += cell(lost_writes_of(told).value_or(Estimate{0.0, 0.0, 0.0}), number);
-    if (costs) out += told.costs ? cell(told.costs->all, money) : "<td></td>";
+    if (has_lost_writes)
+      out +=
+          estimate_cell(total_lost_writes(scaled).value_or(Estimate{0.0, 0.0, 0.0}), format_number);
+    if (has_costs)
+      out += scaled.costs ? estimate_cell(scaled.costs->total, format_money) : "<td></td>";
     out += fmt::format(
-        "<td>{}{}</td></tr>", grouped(design.runs),
-        with_copies > 0 ? " and " + grouped(with_copies) + " of rare-event sampling" : "");
+        "<td>{}{}</td></tr>", format_integer(design.runs),
+        branch_runs > 0 ? " and " + format_integer(branch_runs) + " of rare-event sampling" : "");
   }
   out += "</tbody></table></div>\n";
   if (any_too_narrow) {
@@ -170,30 +158,35 @@ std::string designs_table(const ReportParts& parts, const std::string& service,
         "<p class=\"sub\">! Rare, long outages may be missing in the runs, so that the interval is "
         "too narrow. More runs show them.</p>\n";
   }
-  if (all == shown.size()) return out;
+  if (design_count == shown.size()) return out;
   return out + fmt::format("<p>{} more designs are down longer; the export has them all.</p>\n",
-                           grouped(all - shown.size()));
+                           format_integer(design_count - shown.size()));
 }
 
-std::string differences_table(const ReportParts& parts) {
-  const Study& study = *parts.loaded.study;
-  const Per& per = parts.answer.designs.front().estimates.per;
+std::string differences_table(const HtmlReportContent& content) {
+  const Study& study = *content.loaded.study;
+  const RateBasis& basis = content.estimates.designs.front().estimates.rate_basis;
   std::string rows;
   std::size_t count = 0;
-  for (const AnsweredDesign& design : parts.answer.designs) {
-    for (const Difference& d : design.differences) {
-      const bool of_class = d.service.find('/') != std::string::npos;
-      if (d.measure != Compared::unavailability || of_class || ++count > kMostInReport) continue;
-      const auto time = [&](double share) {
+  for (const EstimatedDesign& design : content.estimates.designs) {
+    for (const DesignDifference& d : design.differences) {
+      const bool is_request_class = d.service.find('/') != std::string::npos;
+      if (d.measure != ComparedMeasure::unavailability || is_request_class ||
+          ++count > kMaxTableRows)
+        continue;
+      const auto signed_downtime = [&](double share) {
         if (!std::isfinite(share)) return std::string("no bound");
-        return (share < 0 ? "−" : "+") + duration(std::fabs(share) * per.years() * kYear_s);
+        return (share < 0 ? "−" : "+") +
+               format_duration(std::fabs(share) * basis.period_years() * kYear_s);
       };
       rows += fmt::format(
           "<tr><td class=\"t\">{}</td><td class=\"t\">{}</td><td>{}</td><td>{} … {}</td>"
           "<td>{}</td><td class=\"t\">{}</td></tr>",
-          escaped(study.label(design.number)), escaped(d.service), time(d.difference.value),
-          time(d.difference.low), time(d.difference.high),
-          d.variance_saved ? fmt::format("{:.3g} ×", *d.variance_saved) : "", meaning_of(d));
+          escape_html(study.label(design.index)), escape_html(d.service),
+          signed_downtime(d.difference.value), signed_downtime(d.difference.low),
+          signed_downtime(d.difference.high),
+          d.variance_reduction ? fmt::format("{:.3g} ×", *d.variance_reduction) : "",
+          significance_text(d));
     }
   }
   if (rows.empty()) return {};
@@ -206,121 +199,127 @@ std::string differences_table(const ReportParts& parts) {
       "<div class=\"scroll\"><table><thead><tr><th class=\"t\">design</th><th class=\"t\">service"
       "</th><th>difference</th><th>{:.4g} % interval</th><th>saved</th><th class=\"t\"></th></tr>"
       "</thead><tbody>{}</tbody></table></div>\n",
-      parts.answer.reference() + 1, per.text(), 100.0 * study.campaign.confidence, rows);
+      content.estimates.reference_design() + 1, basis.label(), 100.0 * study.campaign.confidence,
+      rows);
 }
 
-std::string figure_html(const ReportFigure& figure) {
+std::string chart_html(const ReportChart& chart) {
   return fmt::format(
       "<figure data-key=\"{}\" role=\"img\" aria-label=\"{}\"><div class=\"light\">{}</div>"
       "<div class=\"dark\">{}</div>{}</figure>\n",
-      escaped(figure.key), escaped(figure.title), figure.light, figure.dark,
-      figure.of.empty() ? "" : "<figcaption>" + escaped(figure.of) + "</figcaption>");
+      escape_html(chart.key), escape_html(chart.title), chart.light_svg, chart.dark_svg,
+      chart.design_label.empty()
+          ? ""
+          : "<figcaption>" + escape_html(chart.design_label) + "</figcaption>");
 }
 
 std::string summary_html(const RunSummary& summary) {
-  constexpr std::array kClasses{"t", "t good", "t warm", "t bad"};  // by Tone
-  std::string out =
-      fmt::format("<p><strong>{}</strong>: {} ({})</p>\n<table class=\"summary\">\n",
-                  escaped(summary.name), escaped(summary.scope), escaped(summary.runs));
-  std::string last;
+  constexpr std::array kClasses{"t", "t good", "t warm", "t bad"};  // indexed by `Tone`
+  std::string out = fmt::format("<p><strong>{}</strong>: {} ({})</p>\n<table class=\"summary\">\n",
+                                escape_html(summary.name), escape_html(summary.scope_text),
+                                escape_html(summary.runs_text));
+  std::string previous_label;
   for (const SummaryLine& line : summary.lines) {
-    out += fmt::format("<tr><th class=\"t\" scope=\"row\">{}</th><td class=\"{}\">{}</td></tr>\n",
-                       std::exchange(last, line.label) == line.label ? "" : escaped(line.label),
-                       kClasses.at(static_cast<std::size_t>(line.tone)), escaped(line.text));
+    out += fmt::format(
+        "<tr><th class=\"t\" scope=\"row\">{}</th><td class=\"{}\">{}</td></tr>\n",
+        std::exchange(previous_label, line.label) == line.label ? "" : escape_html(line.label),
+        kClasses.at(static_cast<std::size_t>(line.tone)), escape_html(line.text));
   }
   return out + "</table>\n";
 }
 
-/// What drawings show of single designs, two side by side.
-std::string in_full(const ReportParts& parts) {
-  const bool one = parts.loaded.study->designs.size() == 1;
+/// Returns the section with the charts of individual designs, in two columns.
+std::string design_charts_html(const HtmlReportContent& content) {
+  const bool is_single = content.loaded.study->designs.size() == 1;
   std::string out =
-      fmt::format("<h2 id=\"in-full\">{}</h2>\n", one ? "Figures" : "Designs in full");
-  std::string last;
-  for (const ReportFigure& figure : parts.figures) {
-    if (figure.of.empty()) continue;
-    if (figure.of != last) {
-      if (!last.empty()) out += "</div>\n";
-      if (!one) out += "<h3>" + escaped(figure.of) + "</h3>\n";
+      fmt::format("<h2 id=\"in-full\">{}</h2>\n", is_single ? "Figures" : "Designs in full");
+  std::string previous_design;
+  for (const ReportChart& chart : content.charts) {
+    if (chart.design_label.empty()) continue;
+    if (chart.design_label != previous_design) {
+      if (!previous_design.empty()) out += "</div>\n";
+      if (!is_single) out += "<h3>" + escape_html(chart.design_label) + "</h3>\n";
       out += "<div class=\"pair\">\n";
-      last = figure.of;
+      previous_design = chart.design_label;
     }
-    ReportFigure plain = figure;
-    plain.of.clear();
-    out += figure_html(plain);
+    ReportChart uncaptioned = chart;
+    uncaptioned.design_label.clear();
+    out += chart_html(uncaptioned);
   }
   return out + "</div>\n";
 }
 
 }  // namespace
 
-std::string report_html(const ReportParts& parts, const std::string& first_page) {
-  const Study& study = *parts.loaded.study;
-  const StudyTexts& texts = parts.loaded.texts;
-  const Topology& topology = *parts.loaded.base->topology;
-  const bool one = study.designs.size() == 1;
+std::string report_html(const HtmlReportContent& content, const std::string& first_page) {
+  const Study& study = *content.loaded.study;
+  const StudyTexts& texts = content.loaded.texts;
+  const Topology& topology = *content.loaded.base->topology;
+  const bool is_single = study.designs.size() == 1;
   const std::string title = study.title.empty() ? study.name : study.title;
   std::string out =
       "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" +
-      escaped(title) + "</title>\n<style>" + kStyle +
-      (first_page.empty() ? "" : first_page_style()) + "</style>\n</head>\n<body>\n" + first_page +
+      escape_html(title) + "</title>\n<style>" + kReportCss +
+      (first_page.empty() ? "" : first_page_css()) + "</style>\n</head>\n<body>\n" + first_page +
       "<main>\n";
-  out += "<h1>" + escaped(title) + "</h1>\n";
-  if (parts.summary) out += summary_html(*parts.summary);
-  if (!parts.picture.empty())
-    out += "<figure data-key=\"drawing\">" + parts.picture + "</figure>\n";
+  out += "<h1>" + escape_html(title) + "</h1>\n";
+  if (content.summary) out += summary_html(*content.summary);
+  if (!content.diagram.empty())
+    out += "<figure data-key=\"drawing\">" + content.diagram + "</figure>\n";
   out += fmt::format(
       "<p class=\"sub\">{} design{} of {} · runs of {} · seed {} · {:.4g} % intervals, simulation "
       "error only</p>\n",
-      study.designs.size(), one ? "" : "s",
-      escaped(topology.title.empty() ? topology.name : topology.title),
-      span(study.campaign.horizon_s), study.campaign.seed, 100.0 * study.campaign.confidence);
-  if (!parts.answer.complete) {
+      study.designs.size(), is_single ? "" : "s",
+      escape_html(topology.title.empty() ? topology.name : topology.title),
+      format_period(study.campaign.horizon_s), study.campaign.seed,
+      100.0 * study.campaign.confidence);
+  if (!content.estimates.is_complete) {
     out +=
         "<p class=\"sub\"><strong>Not complete:</strong> some designs have not had all their "
         "runs.</p>\n";
   }
-  const std::string differences = differences_table(parts);
-  const bool of_designs =
-      std::ranges::any_of(parts.figures, [](const ReportFigure& f) { return !f.of.empty(); });
-  out += fmt::format("<nav><a href=\"#designs\">{}</a>", one ? "Result" : "Designs");
+  const std::string differences = differences_table(content);
+  const bool has_design_charts = std::ranges::any_of(
+      content.charts, [](const ReportChart& f) { return !f.design_label.empty(); });
+  out += fmt::format("<nav><a href=\"#designs\">{}</a>", is_single ? "Result" : "Designs");
   if (!differences.empty()) out += "<a href=\"#differences\">Differences</a>";
-  if (of_designs)
-    out += fmt::format("<a href=\"#in-full\">{}</a>", one ? "Figures" : "Designs in full");
+  if (has_design_charts)
+    out += fmt::format("<a href=\"#in-full\">{}</a>", is_single ? "Figures" : "Designs in full");
   out += "<a href=\"#made\">How it was made</a></nav>\n";
-  out += fmt::format("<h2 id=\"designs\">{}</h2>\n", one ? "Result" : "Designs");
-  const Columns columns = columns_of(parts.answer.designs);
-  for (const TopologyService& service : first_of(topology.services, kMostInReport)) {
-    if (topology.services.size() > 1) out += "<h3>" + escaped(service.name) + "</h3>\n";
-    out += designs_table(parts, service.name, columns);
+  out += fmt::format("<h2 id=\"designs\">{}</h2>\n", is_single ? "Result" : "Designs");
+  const OptionalColumns columns = optional_columns(content.estimates.designs);
+  for (const TopologyService& service : first_n(topology.services, kMaxTableRows)) {
+    if (topology.services.size() > 1) out += "<h3>" + escape_html(service.name) + "</h3>\n";
+    out += designs_table(content, service.name, columns);
   }
-  if (topology.services.size() > kMostInReport) {
+  if (topology.services.size() > kMaxTableRows) {
     out += fmt::format("<p>{} more services are in the JSON and CSV of this result.</p>\n",
-                       grouped(topology.services.size() - kMostInReport));
+                       format_integer(topology.services.size() - kMaxTableRows));
   }
-  for (const ReportFigure& figure : parts.figures) {
-    if (figure.of.empty()) out += figure_html(figure);
+  for (const ReportChart& chart : content.charts) {
+    if (chart.design_label.empty()) out += chart_html(chart);
   }
   out += differences;
-  if (of_designs) out += in_full(parts);
+  if (has_design_charts) out += design_charts_html(content);
   out += "<h2 id=\"made\">How it was made</h2>\n";
   out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n", version(),
-                     escaped(parts.machine), topology.input_hash);
-  if (const std::string others = parts.answer.other_simulators(); !others.empty()) {
-    out += fmt::format("<p class=\"sub\">simulated by nines {}</p>\n", escaped(others));
+                     escape_html(content.machine), topology.input_hash);
+  if (const std::string releases = content.estimates.format_other_releases(); !releases.empty()) {
+    out += fmt::format("<p class=\"sub\">simulated by nines {}</p>\n", escape_html(releases));
   }
-  if (!parts.commands.empty())
-    out += "<pre>" + escaped(joined(parts.commands, "\n")) + "\n</pre>\n";
-  const auto text_of = [&](const std::string& what, const std::string& text) {
+  if (!content.commands.empty())
+    out += "<pre>" + escape_html(join(content.commands, "\n")) + "\n</pre>\n";
+  const auto add_source = [&](const std::string& label, const std::string& text) {
     if (text.empty()) return;
-    out += "<details><summary>" + what + "</summary><pre>" + escaped(text) + "</pre></details>\n";
+    out +=
+        "<details><summary>" + label + "</summary><pre>" + escape_html(text) + "</pre></details>\n";
   };
-  text_of("The study", texts.text);
-  text_of("The topology", texts.topology_text);
-  text_of("The catalogue of parts", texts.catalogue_text);
+  add_source("The study", texts.text);
+  add_source("The topology", texts.topology_text);
+  add_source("The catalogue of parts", texts.catalogue_text);
   return out + "</main>\n</body>\n</html>\n";
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

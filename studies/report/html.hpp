@@ -1,29 +1,28 @@
-// The report: one HTML file that needs nothing else.
+// The HTML report of a study or a single run, as one self-contained file.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "studies/report/drawing.hpp"
+#include "studies/report/chart_renderer.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/study/answer.hpp"
+#include "studies/study/study_estimates.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-struct ReportParts {
+struct HtmlReportContent {
   const LoadedStudy& loaded;
-  const StudyAnswer& answer;
-  std::vector<ReportFigure> figures;
-  std::vector<std::string> commands;  ///< that make it again
+  const StudyEstimates& estimates;
+  std::vector<ReportChart> charts;
+  std::vector<std::string> commands;  ///< command lines that reproduce the report
   std::string machine;
-  std::optional<RunSummary> summary = {};  ///< of a single run
-  std::string picture = {};                ///< the same: its result on the drawing
+  std::optional<RunSummary> summary = {};  ///< set only for a single run
+  std::string diagram = {};                ///< SVG of the topology; set only for a single run
 };
 
-/// Text, tables and figures; reads well printed, on a light and on a dark ground. No script,
-/// nothing from a network.
-/// `first_page` is HTML that stands before all else.
-std::string report_html(const ReportParts& parts, const std::string& first_page = "");
+/// Returns the report as an HTML page that suits print and both light and dark themes, with no
+/// scripts or network resources. `first_page` is HTML to insert at the top of the body.
+std::string report_html(const HtmlReportContent& content, const std::string& first_page = "");
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -12,26 +12,27 @@
 #include "studies/report/output_options.hpp"
 #include "studies/study/store/store.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
 namespace fs = std::filesystem;
 
-/// `path`: as messages call the file.
-void write_to(const std::string& name, const std::string& text, const std::string& path) {
-  std::FILE* file = std::fopen(name.c_str(), "wb");
-  const bool whole =
+/// Writes `text` directly to `file_name`. Error messages refer to the file as `display_path`.
+void write_file(const std::string& file_name, const std::string& text,
+                const std::string& display_path) {
+  std::FILE* file = std::fopen(file_name.c_str(), "wb");
+  const bool written =
       file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
-  const int reason = errno;
+  const int write_errno = errno;
   const bool closed = file != nullptr && std::fclose(file) == 0;
-  if (whole && closed) return;
-  throw std::runtime_error(
-      fmt::format("{}: cannot be written: {}", path, std::strerror(whole ? errno : reason)));
+  if (written && closed) return;
+  throw std::runtime_error(fmt::format("{}: cannot be written: {}", display_path,
+                                       std::strerror(written ? errno : write_errno)));
 }
 
 }  // namespace
 
-void check_output(const std::string& path, const std::vector<std::string>& inputs) {
+void check_output_path(const std::string& path, const std::vector<std::string>& inputs) {
   if (path.empty() || path == "-") return;
   std::error_code error;
   if (fs::is_directory(path, error)) throw UsageError(fmt::format("{}: is a directory", path));
@@ -39,7 +40,7 @@ void check_output(const std::string& path, const std::vector<std::string>& input
     if (!fs::equivalent(path, input, error)) continue;
     throw UsageError(fmt::format("{}: is what is read; write to another file", path));
   }
-  if (fs::is_regular_file(path, error) && is_database(path)) {
+  if (fs::is_regular_file(path, error) && is_sqlite_file(path)) {
     throw UsageError(
         fmt::format("{}: is a database, perhaps a store; write to another file", path));
   }
@@ -48,27 +49,27 @@ void check_output(const std::string& path, const std::vector<std::string>& input
 void write_output(const std::string& path, const std::string& text) {
   if (path.empty() || path == "-") {
     std::fwrite(text.data(), 1, text.size(), stdout);
-    return;  // at the end of the program it is seen whether that went well
+    return;  // write errors on stdout are checked at program exit
   }
   std::error_code error;
-  const fs::file_status there = fs::status(path, error);
-  if (fs::exists(there) && !fs::is_regular_file(there)) return write_to(path, text, path);
-  // Beside the file itself, not beside a link to it.
-  const fs::path at = fs::weakly_canonical(path);
-  if (fs::exists(there) && ::access(at.c_str(), W_OK) != 0) {
+  const fs::file_status status = fs::status(path, error);
+  if (fs::exists(status) && !fs::is_regular_file(status)) return write_file(path, text, path);
+  // Resolve symlinks, so that the rename replaces the target file and not the link.
+  const fs::path target = fs::weakly_canonical(path);
+  if (fs::exists(status) && ::access(target.c_str(), W_OK) != 0) {
     throw std::runtime_error(fmt::format("{}: cannot be written: {}", path, std::strerror(errno)));
   }
-  if (fs::exists(there) && ::access(at.parent_path().c_str(), W_OK) != 0)
-    return write_to(path, text, path);
-  const std::string unfinished = fmt::format("{}.{}", at.string(), ::getpid());
+  if (fs::exists(status) && ::access(target.parent_path().c_str(), W_OK) != 0)
+    return write_file(path, text, path);
+  const std::string temp_path = fmt::format("{}.{}", target.string(), ::getpid());
   try {
-    write_to(unfinished, text, path);
-    if (fs::exists(there)) fs::permissions(unfinished, there.permissions());
-    fs::rename(unfinished, at);
+    write_file(temp_path, text, path);
+    if (fs::exists(status)) fs::permissions(temp_path, status.permissions());
+    fs::rename(temp_path, target);
   } catch (const std::exception&) {
-    fs::remove(unfinished, error);
+    fs::remove(temp_path, error);
     throw;
   }
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,4 +1,4 @@
-// Where results go: standard output, or files that appear whole or not at all; and where words do.
+// Writes results to stdout or atomically to a file, and messages to stderr.
 #pragma once
 
 #include <cstdio>
@@ -7,22 +7,22 @@
 
 #include <fmt/format.h>
 
-namespace nines::cli {
+namespace nines::report {
 
-/// Says something on standard error. What nobody can hear any more (a terminal that was closed, a
-/// full disk) ends no run.
+/// Prints a message to stderr. Ignores write errors, so that a closed terminal or a full disk
+/// cannot abort a simulation.
 template <class... Args>
-void say(fmt::format_string<Args...> words, Args&&... args) {
-  const std::string text = fmt::format(words, std::forward<Args>(args)...);
+void print_stderr(fmt::format_string<Args...> format, Args&&... args) {
+  const std::string text = fmt::format(format, std::forward<Args>(args)...);
   std::fwrite(text.data(), 1, text.size(), stderr);
 }
 
-/// Throws UsageError if writing there would destroy one of the inputs, or any database: a store
-/// that took a night is easily named by mistake.
-void check_output(const std::string& path, const std::vector<std::string>& inputs);
+/// Throws `UsageError` if `path` is a directory, one of `inputs`, or an SQLite database. The last
+/// check keeps a mistyped path from overwriting a result store.
+void check_output_path(const std::string& path, const std::vector<std::string>& inputs);
 
-/// Writes the text to the path, under another name until it is whole; "-" or empty: to standard
-/// output. Throws std::runtime_error with the system's words if it cannot.
+/// Writes `text` to `path`, through a temporary file and a rename where possible. An empty path or
+/// "-" means stdout. Throws std::runtime_error with the system's error message on failure.
 void write_output(const std::string& path, const std::string& text);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,9 +1,9 @@
-// The format that the user has asked for, and the error for a request that cannot be met.
+// The output format that the user asked for, and the exception for invalid usage.
 #pragma once
 
 #include <stdexcept>
 
-namespace nines::cli {
+namespace nines::report {
 
 /// An invalid option or argument. The program exits with code 2.
 class UsageError : public std::runtime_error {
@@ -13,14 +13,16 @@ class UsageError : public std::runtime_error {
 
 enum class ColorChoice : unsigned char { automatic, always, never };
 
-struct Look {
+struct OutputOptions {
   ColorChoice color = ColorChoice::automatic;
   bool json = false;
   bool csv = false;
-  bool table = false;  ///< CSV for notebooks, with the same columns everywhere
+  bool dataframe_csv = false;  ///< `--table`: CSV with the same columns in all commands
   bool quiet = false;
 };
 
-inline bool is_text(const Look& look) { return !look.json && !look.csv && !look.table; }
+inline bool is_text(const OutputOptions& options) {
+  return !options.json && !options.csv && !options.dataframe_csv;
+}
 
-}  // namespace nines::cli
+}  // namespace nines::report

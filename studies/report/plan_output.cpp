@@ -13,410 +13,434 @@
 #include "studies/report/report.hpp"
 #include "studies/report/study_output.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-const char* word_of(nines::Verdict verdict) {
-  constexpr std::array kWords{"open", "meets", "misses", "costs_more"};
-  return kWords.at(static_cast<std::size_t>(verdict));
+const char* verdict_name(nines::DesignVerdict verdict) {
+  constexpr std::array kVerdictNames{"open", "meets", "misses", "costs_more"};
+  return kVerdictNames.at(static_cast<std::size_t>(verdict));
 }
 
-/// The cost of a design as the table shows it: see PlannedDesign::dearer_by.
-Estimate cost_of(const PlannedDesign& d) {
-  const Estimate cost = d.estimates.costs ? d.estimates.costs->all : Estimate{0.0, 0.0, 0.0};
+/// Returns `cost_per_year` with the design's own confidence interval, widened to include it.
+Estimate yearly_cost(const DesignAssessment& d) {
+  const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
   return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
           std::max(cost.high, d.cost_per_year)};
 }
 
-/// Those for all services, and those for single ones.
-std::vector<Bound> each_bound(const PlanQuestion& plan) {
-  std::vector<Bound> all;
-  for (const Bound& bound : plan.bounds) {
-    if (!bound.is_for_some()) all.push_back(bound);
-    append(all, bound.own);
+/// Returns the bounds that apply to all services, each followed by its per-service overrides.
+std::vector<MeasureBound> flatten_bounds(const PlanSettings& plan) {
+  std::vector<MeasureBound> all;
+  for (const MeasureBound& bound : plan.bounds) {
+    if (!bound.has_only_overrides()) all.push_back(bound);
+    append(all, bound.service_overrides);
   }
   return all;
 }
 
-/// Of the first objective; all have the same.
-double tolerance_percent(const PlanQuestion& plan) {
+/// Returns the tolerance, which all bounds share, as a percentage of the limit (or of 1 - limit).
+double tolerance_percent(const PlanSettings& plan) {
   if (plan.bounds.empty()) return 0.0;
-  const Bound& first = plan.bounds.front();
-  const Bound& bound = first.own.empty() ? first : first.own.front();
-  const bool of_the_rest = bound.at_least && bound.limit < 1.0;
-  return 100.0 * bound.tolerance / (of_the_rest ? 1.0 - bound.limit : bound.limit);
+  const MeasureBound& first = plan.bounds.front();
+  const MeasureBound& bound =
+      first.service_overrides.empty() ? first : first.service_overrides.front();
+  const bool is_min_share = bound.is_minimum && bound.limit < 1.0;
+  return 100.0 * bound.tolerance / (is_min_share ? 1.0 - bound.limit : bound.limit);
 }
 
-std::string price_of(const Estimates& estimates, double value) {
-  return money(value) + (estimates.costs ? " " + estimates.costs->currency : "");
+std::string price_text(const Estimates& estimates, double value) {
+  return format_money(value) + (estimates.costs ? " " + estimates.costs->currency : "");
 }
 
-Json objectives_json(const PlannedDesign& d) {
+Json objectives_json(const DesignAssessment& d) {
   Json all = Json::array();
-  for (const JudgedObjective& o : d.objectives) {
-    Json one = {{"measure", o.measure}, {o.at_least ? "at_least" : "at_most", o.limit}};
-    if (o.mean) one["mean"] = json_of(*o.mean);
-    if (o.years_met) one["met_in_years"] = json_of(*o.years_met);
-    if (o.lifetimes_met) one["met_in_lifetimes"] = json_of(*o.lifetimes_met);
-    if (o.lifetimes_met) one["required_share"] = o.required_share;
-    all.push_back(std::move(one));
+  for (const ObjectiveResult& o : d.objectives) {
+    Json entry = {{"measure", o.measure}, {o.is_minimum ? "at_least" : "at_most", o.limit}};
+    if (o.mean) entry["mean"] = estimate_json(*o.mean);
+    if (o.share_of_years_met) entry["met_in_years"] = estimate_json(*o.share_of_years_met);
+    if (o.share_of_lifetimes_met)
+      entry["met_in_lifetimes"] = estimate_json(*o.share_of_lifetimes_met);
+    if (o.share_of_lifetimes_met) entry["required_share"] = o.required_share;
+    all.push_back(std::move(entry));
   }
   return all;
 }
 
-/// Of the years, those that meet the availability objective.
-std::optional<Estimate> years_met(const PlannedDesign& d) {
-  for (const JudgedObjective& o : d.objectives) {
-    if (o.mean && o.years_met) return o.years_met;
+/// Returns the share of years that meet the availability objective, or nullopt if there is none.
+std::optional<Estimate> availability_years_met(const DesignAssessment& d) {
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.mean && o.share_of_years_met) return o.share_of_years_met;
   }
   return std::nullopt;
 }
 
-std::string load_text(const TooSmall& why) {
-  if (why.once_down == 1) return "too small once one server is down";
-  if (why.once_down > 1) return fmt::format("too small once {} servers are down", why.once_down);
-  if (!why.bottleneck) return "too small for its load";
-  return "too small: " + why.bottleneck->text();
+std::string overload_text(const OverloadCause& cause) {
+  if (cause.components_down == 1) return "too small once one server is down";
+  if (cause.components_down > 1)
+    return fmt::format("too small once {} servers are down", cause.components_down);
+  if (!cause.bottleneck) return "too small for its load";
+  return "too small: " + cause.bottleneck->describe();
 }
 
-/// An objective as the file calls it.
-std::string key_of(const std::string& measure) {
+/// Returns the user-facing name of the objective on `measure`, such as "rto" for "rto_s".
+std::string objective_key(const std::string& measure) {
   return measure == "unavailability" ? "availability"
          : measure == "rto_s"        ? "rto"
          : measure == "rpo_writes"   ? "rpo"
          : measure == "rpo_s"        ? "rpo_time"
-                                     : said_of(measure);
+                                     : format_measure_name(measure);
 }
 
-/// "violated in 71 % of lifetimes".
-std::string violated_text(const Estimate& met) {
+/// Formats the probability of a violation: "violated in 71 % of lifetimes".
+std::string violation_text(const Estimate& met) {
   return met.value < 1.0 ? fmt::format("violated in {} % of lifetimes",
-                                       without_exponent(100 * (1 - met.value), 2))
+                                       format_decimal(100 * (1 - met.value), 2))
                          : fmt::format("violated in less than {} % of lifetimes",
-                                       without_exponent(100 * (1 - met.low), 2));
+                                       format_decimal(100 * (1 - met.low), 2));
 }
 
-/// "misses outages a year by 0.31", or how likely an RTO or RPO is violated.
-std::string miss_text(const PlannedDesign& d) {
-  const std::string what = key_of(d.missed);
-  if (d.missed == "request_availability" &&
-      std::ranges::count(d.objectives, d.missed, &JudgedObjective::measure) == 0)
+/// Describes the missed objective: "misses outages a year by 0.31", or how often it is violated.
+std::string miss_text(const DesignAssessment& d) {
+  const std::string objective = objective_key(d.missed_objective);
+  if (d.missed_objective == "request_availability" &&
+      std::ranges::count(d.objectives, d.missed_objective, &ObjectiveResult::measure) == 0)
     return "misses availability, as failed requests count unless the service sets serves_at_least";
-  for (const JudgedObjective& o : d.objectives) {
-    if (o.measure != d.missed) continue;
-    if (o.lifetimes_met) return fmt::format("misses {}: {}", what, violated_text(*o.lifetimes_met));
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.measure != d.missed_objective) continue;
+    if (o.share_of_lifetimes_met)
+      return fmt::format("misses {}: {}", objective, violation_text(*o.share_of_lifetimes_met));
     if (!o.mean) break;
-    const double by = o.at_least ? o.limit - o.mean->value : o.mean->value - o.limit;
-    if (!(by > 0) || !std::isfinite(by)) break;
-    if (d.missed == "unavailability") {
-      return fmt::format("misses availability by {} a year", duration(by * kYear_s));
+    const double shortfall = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
+    if (!(shortfall > 0) || !std::isfinite(shortfall)) break;
+    if (d.missed_objective == "unavailability") {
+      return fmt::format("misses availability by {} a year", format_duration(shortfall * kYear_s));
     }
-    return fmt::format("misses {} by {}", what, amount_of(o.measure, by, 0.01 * by));
+    return fmt::format("misses {} by {}", objective,
+                       format_measure_value(o.measure, shortfall, 0.01 * shortfall));
   }
-  return "misses " + what;
+  return "misses " + objective;
 }
 
-/// Overload that `serves_at_least` allows: it is no downtime, and told all the same.
-std::string allowed_overload(const PlannedDesign& d) {
+/// Describes overload that `serves_at_least` does not count as downtime; "" if there is little.
+std::string allowed_overload_text(const DesignAssessment& d) {
   for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.part_of || !s.saturated_per_year_s) continue;
+    if (s.parent || !s.saturated_per_year_s) continue;
     if (s.saturated_per_year_s->value <= 2.0 * s.downtime_per_year_s.value) continue;
-    return fmt::format("overloaded for {} a year", duration(s.saturated_per_year_s->value));
+    return fmt::format("overloaded for {} a year", format_duration(s.saturated_per_year_s->value));
   }
   return {};
 }
 
-/// Also where another objective has put the design out first.
-bool misses_availability(const PlannedDesign& d) {
-  return d.missed == "unavailability" ||
-         std::ranges::any_of(d.objectives, [](const JudgedObjective& o) {
+/// True if the design misses the availability objective, even if another objective eliminated it.
+bool misses_availability(const DesignAssessment& d) {
+  return d.missed_objective == "unavailability" ||
+         std::ranges::any_of(d.objectives, [](const ObjectiveResult& o) {
            return o.measure == "unavailability" && o.mean && o.mean->low > o.limit;
          });
 }
 
-/// Why a design is not the answer, in a few words.
-std::string reason_of(const PlannedDesign& d, const PlanResult& result) {
-  const std::string overload = allowed_overload(d);
+/// Explains the verdict on a design in a few words.
+std::string verdict_reason(const DesignAssessment& d, const PlanResult& result) {
+  const std::string overload = allowed_overload_text(d);
   switch (d.verdict) {
-    case nines::Verdict::meets:
-      if (d.objectives.empty()) return result.sure ? "the cheapest" : "undecided";
+    case nines::DesignVerdict::feasible:
+      if (d.objectives.empty()) return result.is_conclusive ? "the cheapest" : "undecided";
       return "meets them" + (overload.empty() ? "" : ", " + overload);
-    case nines::Verdict::misses:
-      if (!d.problem.empty()) return "does not work: " + d.problem;
-      return d.too_small && misses_availability(d) ? load_text(*d.too_small) : miss_text(d);
-    case nines::Verdict::costs_more: {
-      const double more = d.dearer_by.value_or(0.0);
-      if (more >= std::max(result.cost_tolerance, 1e-9 * std::fabs(d.cost_per_year))) {
-        return fmt::format("costs {} more", price_of(d.estimates, more));
+    case nines::DesignVerdict::infeasible:
+      if (!d.invalid_reason.empty()) return "does not work: " + d.invalid_reason;
+      return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
+                                                        : miss_text(d);
+    case nines::DesignVerdict::costs_more: {
+      const double extra_cost = d.extra_cost_per_year.value_or(0.0);
+      if (extra_cost >= std::max(result.cost_tolerance, 1e-9 * std::fabs(d.cost_per_year))) {
+        return fmt::format("costs {} more", price_text(d.estimates, extra_cost));
       }
-      const bool longer =
+      const bool is_down_longer =
           result.chosen && d.unavailability > result.designs[*result.chosen].unavailability;
-      return longer ? "costs as much, is down longer" : "costs as much, within the tolerance";
+      return is_down_longer ? "costs as much, is down longer"
+                            : "costs as much, within the tolerance";
     }
-    case nines::Verdict::open:
+    case nines::DesignVerdict::undecided:
       break;
   }
-  return result.sure ? "" : "undecided";
+  return result.is_conclusive ? "" : "undecided";
 }
 
-/// How long a run is, and what that means for what comes once.
+/// States the length of a run, and notes if one-off events occur only once in a multi-year run.
 std::string horizon_text(const PlanHorizon& horizon) {
-  std::string out = fmt::format("  each run: {}{}", span(horizon.length_s()),
-                                horizon.is_lifetime() ? ", the lifetime of what is bought" : "");
-  if (horizon.has_once()) out += "; what has one stated time comes once in it";
+  std::string out = fmt::format("  each run: {}{}", format_period(horizon.length_s()),
+                                horizon.spans_lifetime() ? ", the lifetime of what is bought" : "");
+  if (horizon.has_one_off_in_multi_year_run()) out += "; what has one stated time comes once in it";
   return out + "\n";
 }
 
-/// A share has the digits that were written.
-std::string limit_text(const Bound& bound) {
-  const std::string text = amount_of(bound.measure, bound.limit, 1e-6 * bound.limit);
+/// Formats the limit of a bound. A percentage keeps all the digits that the user wrote.
+std::string limit_text(const MeasureBound& bound) {
+  const std::string text = format_measure_value(bound.measure, bound.limit, 1e-6 * bound.limit);
   return text.ends_with('%') ? fmt::format("{:.13g} %", 100.0 * bound.limit) : text;
 }
 
-std::string goals_text(const LoadedStudy& loaded, const PlanResult& result, const Paint& paint,
-                       double seconds) {
+std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result,
+                             const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
-  std::string out = paint.bold(study.title.empty() ? study.name : study.title) + "\n";
-  for (const Bound& bound : each_bound(study.plan)) {
-    const bool down = bound.measure == "unavailability";
-    out +=
-        fmt::format("  to meet{}: {}\n", bound.service.empty() ? "" : " by " + bound.service,
-                    down ? fmt::format("availability of at least {:.13g} %, that is downtime of "
-                                       "at most {} a year",
-                                       100.0 * (1.0 - bound.limit), duration(bound.limit * kYear_s))
-                         : fmt::format("{} {} {}", bound.at_least ? "at least" : "at most",
-                                       limit_text(bound), said_of(bound.measure)));
+  std::string out = style.bold(study.title.empty() ? study.name : study.title) + "\n";
+  for (const MeasureBound& bound : flatten_bounds(study.plan)) {
+    const bool is_availability = bound.measure == "unavailability";
+    out += fmt::format(
+        "  to meet{}: {}\n", bound.service.empty() ? "" : " by " + bound.service,
+        is_availability
+            ? fmt::format("availability of at least {:.13g} %, that is downtime of "
+                          "at most {} a year",
+                          100.0 * (1.0 - bound.limit), format_duration(bound.limit * kYear_s))
+            : fmt::format("{} {} {}", bound.is_minimum ? "at least" : "at most", limit_text(bound),
+                          format_measure_name(bound.measure)));
   }
-  const Objectives& o = loaded.base->topology->objectives;
-  if (ServiceHours::of(o.settings) &&
-      std::ranges::count(study.plan.bounds, "unavailability", &Bound::measure) > 0) {
+  const TopologyObjectives& o = loaded.base->topology->objectives;
+  if (ServiceHours::from_settings(o.settings) &&
+      std::ranges::count(study.plan.bounds, "unavailability", &MeasureBound::measure) > 0) {
     out +=
         "  the availability of a study is that of all hours; else write "
         "availability_in_service_hours\n";
   }
-  std::vector<std::string> single;
-  if (o.rto_s) single.push_back("rto " + duration(*o.rto_s));
+  std::vector<std::string> recovery_objectives;
+  if (o.rto_s) recovery_objectives.push_back("rto " + format_duration(*o.rto_s));
   for (const TopologyService& service : loaded.base->topology->services) {
     const std::optional<double> rto_s = service.objectives().rto_s;
-    if (rto_s) single.push_back(fmt::format("rto of {} {}", service.name, duration(*rto_s)));
+    if (rto_s)
+      recovery_objectives.push_back(
+          fmt::format("rto of {} {}", service.name, format_duration(*rto_s)));
   }
-  if (o.rpo_writes) single.push_back("rpo " + number(*o.rpo_writes) + " writes");
-  if (o.rpo_s) single.push_back("rpo_time " + duration(*o.rpo_s));
-  if (!single.empty()) {
+  if (o.rpo_writes)
+    recovery_objectives.push_back("rpo " + format_number(*o.rpo_writes) + " writes");
+  if (o.rpo_s) recovery_objectives.push_back("rpo_time " + format_duration(*o.rpo_s));
+  if (!recovery_objectives.empty()) {
     out += fmt::format("  to meet without a violation in {:.10g} % of lifetimes of {}: {}\n",
-                       100.0 * study.plan.lifetimes_without_violation,
-                       span(loaded.base->topology->costs.lifetime_s), joined(single, ", "));
+                       100.0 * study.plan.min_violation_free_share,
+                       format_period(loaded.base->topology->costs.asset_lifetime_s),
+                       join(recovery_objectives, ", "));
   }
   out += horizon_text(result.horizon);
   const std::string tolerance =
       study.plan.bounds.empty()
           ? ""
           : fmt::format(" · tolerance {:.3g} % of the bound", tolerance_percent(study.plan));
-  out += paint.faint(fmt::format("  {} · {} runs in all, in {} · seed {}{}\n\n",
-                                 counted(result.designs.size(), "design"), grouped(result.runs),
-                                 duration(seconds), study.campaign.seed, tolerance));
+  out += style.faint(fmt::format(
+      "  {} · {} runs in all, in {} · seed {}{}\n\n", format_count(result.designs.size(), "design"),
+      format_integer(result.runs), format_duration(elapsed_s), study.campaign.seed, tolerance));
   return out;
 }
 
-std::string chosen_text(const Study& study, const PlanResult& result, const Paint& paint) {
-  if (!result.chosen && !result.sure) {
-    return paint.warm("Undecided: no design is known to meet the objectives.") + "\n";
+std::string chosen_text(const Study& study, const PlanResult& result, const AnsiStyle& style) {
+  if (!result.chosen && !result.is_conclusive) {
+    return style.warning("Undecided: no design is known to meet the objectives.") + "\n";
   }
-  if (!result.chosen) return paint.bad("No design meets the objectives.") + "\n";
-  const PlannedDesign& chosen = result.designs[*result.chosen];
-  std::string out = paint.good(paint.bold(fmt::format("Design {}: {}", chosen.number + 1,
-                                                      study.label(chosen.number)))) +
+  if (!result.chosen) return style.bad("No design meets the objectives.") + "\n";
+  const DesignAssessment& chosen = result.designs[*result.chosen];
+  std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.index + 1,
+                                                      study.label(chosen.index)))) +
                     "\n";
-  const Estimate cost = cost_of(chosen);
-  const std::string price =
-      fmt::format("{} a year{}", price_of(chosen.estimates, cost.value),
-                  cost.high > cost.low ? fmt::format(" ({})", interval(cost, money)) : "");
-  if (result.sure) {
+  const Estimate cost = yearly_cost(chosen);
+  const std::string price = fmt::format(
+      "{} a year{}", price_text(chosen.estimates, cost.value),
+      cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
+  if (result.is_conclusive) {
     out += fmt::format("  the cheapest{}, with a confidence of {:.10g} %: {}\n",
                        chosen.objectives.empty() ? "" : " that meets them",
                        100.0 * study.plan.confidence, price);
   } else {
-    out += paint.warm("  undecided: the best guess so far, without the confidence asked for") +
+    out += style.warning("  undecided: the best guess so far, without the confidence asked for") +
            fmt::format(": {}\n", price);
   }
   for (const ServiceEstimates& s : chosen.estimates.services) {
-    if (s.part_of) continue;
-    out += fmt::format("  {}: down {} a year ({})\n", s.name, duration(s.downtime_per_year_s.value),
-                       interval(s.downtime_per_year_s, duration));
-    if (is_too_narrow(s)) out += "  " + paint.warm(kTooNarrowWords) + "\n";
+    if (s.parent) continue;
+    out += fmt::format("  {}: down {} a year ({})\n", s.name,
+                       format_duration(s.downtime_per_year_s.value),
+                       format_interval(s.downtime_per_year_s, format_duration));
+    if (may_underestimate_downtime(s)) out += "  " + style.warning(kNarrowIntervalNote) + "\n";
   }
-  if (const std::optional<Estimate> met = years_met(chosen)) {
-    out += fmt::format("  the availability objective is met in {}\n",
-                       met->value == 1.0
-                           ? std::string("all years that were seen")
-                           : percent(met->value, 0.5 * (met->high - met->low)) + " % of years");
+  if (const std::optional<Estimate> met = availability_years_met(chosen)) {
+    out +=
+        fmt::format("  the availability objective is met in {}\n",
+                    met->value == 1.0
+                        ? std::string("all years that were seen")
+                        : format_percent(met->value, 0.5 * (met->high - met->low)) + " % of years");
   }
-  for (const JudgedObjective& o : chosen.objectives) {
-    if (o.lifetimes_met)
-      out += fmt::format("  {} is {}\n", key_of(o.measure), violated_text(*o.lifetimes_met));
+  for (const ObjectiveResult& o : chosen.objectives) {
+    if (o.share_of_lifetimes_met)
+      out += fmt::format("  {} is {}\n", objective_key(o.measure),
+                         violation_text(*o.share_of_lifetimes_met));
   }
-  if (const std::string overload = allowed_overload(chosen); !overload.empty()) {
-    out += paint.warm("  " + overload + ": 'serves_at_least' says that this is enough") + "\n";
+  if (const std::string overload = allowed_overload_text(chosen); !overload.empty()) {
+    out += style.warning("  " + overload + ": 'serves_at_least' says that this is enough") + "\n";
   }
   return out;
 }
 
-/// Downtime has its column in any case.
-bool has_column(const JudgedObjective& o) {
+/// True if the objective needs its own table column. Downtime always has a column already.
+bool has_column(const ObjectiveResult& o) {
   return o.measure != "unavailability" && o.measure != "downtime_per_year_s";
 }
 
-/// The figures of a design: cost, downtime, each further objective, years, runs.
-std::vector<std::string> figures_of(const PlannedDesign& d, std::size_t columns) {
-  if (d.runs == 0) return std::vector<std::string>(columns, "·");
-  std::vector<std::string> cells{price_of(d.estimates, d.cost_per_year),
-                                 duration(d.unavailability * kYear_s)};
+/// Returns a design's table cells: cost, downtime, confidence interval, objectives and runs.
+std::vector<std::string> metric_cells(const DesignAssessment& d, std::size_t column_count) {
+  if (d.runs == 0) return std::vector<std::string>(column_count, "·");
+  std::vector<std::string> cells{price_text(d.estimates, d.cost_per_year),
+                                 format_duration(d.unavailability * kYear_s)};
   for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.part_of || s.unavailability.value != d.unavailability) continue;
-    cells.push_back(interval(s.downtime_per_year_s, duration));
+    if (s.parent || s.unavailability.value != d.unavailability) continue;
+    cells.push_back(format_interval(s.downtime_per_year_s, format_duration));
     break;
   }
-  for (const JudgedObjective& o : d.objectives) {
+  for (const ObjectiveResult& o : d.objectives) {
     if (o.mean && has_column(o)) {
-      const double half = 0.5 * (o.mean->high - o.mean->low);
-      cells.push_back(amount_of(o.measure, o.mean->value, half));
+      const double half_width = 0.5 * (o.mean->high - o.mean->low);
+      cells.push_back(format_measure_value(o.measure, o.mean->value, half_width));
     }
-    if (!o.mean && !o.years_met && has_column(o)) cells.emplace_back("·");
+    if (!o.mean && !o.share_of_years_met && has_column(o)) cells.emplace_back("·");
     if (const auto met = o.share_met()) cells.push_back(fmt::format("{:.0f} %", 100 * met->value));
   }
-  cells.push_back(grouped(d.runs));
+  cells.push_back(format_integer(d.runs));
   return cells;
 }
 
-/// Of the designs off the front that cost less than the chosen one and miss an objective, those
-/// that are down least.
-std::vector<const PlannedDesign*> nearest_misses(const PlanResult& result) {
-  constexpr std::size_t kMostMisses = 3;
-  const double chosen = result.chosen ? result.designs[*result.chosen].cost_per_year : HUGE_VAL;
-  std::vector<const PlannedDesign*> misses;
-  for (const PlannedDesign& d : result.designs) {
-    const bool is_miss = d.verdict == nines::Verdict::misses && d.runs > 0;
-    if (is_miss && !d.on_front && d.cost_per_year < chosen) misses.push_back(&d);
+/// Returns the most available of the infeasible designs that are cheaper than the chosen design and
+/// not on the Pareto front.
+std::vector<const DesignAssessment*> nearest_misses(const PlanResult& result) {
+  constexpr std::size_t kMaxMisses = 3;
+  const double chosen_cost =
+      result.chosen ? result.designs[*result.chosen].cost_per_year : HUGE_VAL;
+  std::vector<const DesignAssessment*> misses;
+  for (const DesignAssessment& d : result.designs) {
+    const bool is_miss = d.verdict == nines::DesignVerdict::infeasible && d.runs > 0;
+    if (is_miss && !d.is_pareto_optimal && d.cost_per_year < chosen_cost) misses.push_back(&d);
   }
-  std::ranges::stable_sort(misses, {}, &PlannedDesign::unavailability);
-  misses.resize(std::min(misses.size(), kMostMisses));
+  std::ranges::stable_sort(misses, {}, &DesignAssessment::unavailability);
+  misses.resize(std::min(misses.size(), kMaxMisses));
   return misses;
 }
 
-/// All designs of a few; of many the front and the nearest misses.
-std::string designs_text(const Study& study, const PlanResult& result, const Paint& paint) {
-  std::vector<const PlannedDesign*> front;
-  constexpr std::size_t kFew = 12;  // all of them are shown, each with its reason
-  const bool all = result.designs.size() <= kFew;
-  for (const PlannedDesign& d : result.designs) {
-    if (all || d.on_front || result.chosen == d.number) front.push_back(&d);
+/// Tabulates all designs or, if there are many, the choice, the Pareto front and near misses.
+std::string designs_table_text(const Study& study, const PlanResult& result,
+                               const AnsiStyle& style) {
+  std::vector<const DesignAssessment*> shown;
+  constexpr std::size_t kMaxDesignsToListAll = 12;
+  const bool list_all = result.designs.size() <= kMaxDesignsToListAll;
+  for (const DesignAssessment& d : result.designs) {
+    if (list_all || d.is_pareto_optimal || result.chosen == d.index) shown.push_back(&d);
   }
-  const auto misses = all ? std::vector<const PlannedDesign*>{} : nearest_misses(result);
-  append(front, misses);
-  std::ranges::stable_sort(front, [](const PlannedDesign* a, const PlannedDesign* b) {
-    return std::pair(!a->problem.empty(), a->cost_per_year) <
-           std::pair(!b->problem.empty(), b->cost_per_year);
+  const auto misses = list_all ? std::vector<const DesignAssessment*>{} : nearest_misses(result);
+  append(shown, misses);
+  std::ranges::stable_sort(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
+    return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
+           std::pair(!b->invalid_reason.empty(), b->cost_per_year);
   });
-  std::vector<std::string> heads{"", "design"};
-  for (const Factor& factor : study.factors) heads.push_back(factor.name);
-  const std::size_t left = heads.size();
-  for (const char* head : {"cost a year", "downtime a year", "interval"}) heads.emplace_back(head);
-  const auto seen =
-      std::ranges::find_if(result.designs, [](const PlannedDesign& d) { return d.runs > 0; });
-  if (seen != result.designs.end()) {
-    for (const JudgedObjective& o : seen->objectives) {
-      if (has_column(o) && (o.mean || !o.years_met)) heads.push_back(said_of(o.measure));
-      if (o.years_met)
-        heads.push_back(o.mean ? "years met" : key_of(o.measure) + ": lifetimes met");
+  std::vector<std::string> headers{"", "design"};
+  for (const Factor& factor : study.factors) headers.push_back(factor.name);
+  const std::size_t text_columns = headers.size();
+  for (const char* header : {"cost a year", "downtime a year", "interval"})
+    headers.emplace_back(header);
+  const auto simulated =
+      std::ranges::find_if(result.designs, [](const DesignAssessment& d) { return d.runs > 0; });
+  if (simulated != result.designs.end()) {
+    for (const ObjectiveResult& o : simulated->objectives) {
+      if (has_column(o) && (o.mean || !o.share_of_years_met))
+        headers.push_back(format_measure_name(o.measure));
+      if (o.share_of_years_met)
+        headers.push_back(o.mean ? "years met" : objective_key(o.measure) + ": lifetimes met");
     }
   }
-  heads.emplace_back("runs");
-  const std::size_t figures = heads.size() - left;
-  heads.emplace_back("");
-  Table table(heads);
-  for (const PlannedDesign* d : front) {
-    std::vector<std::string> cells{result.chosen == d->number ? "▶" : "",
-                                   fmt::format("{}", d->number + 1)};
-    for (const auto& label : labels_of(study, d->number)) cells.push_back(label.value_or("·"));
-    for (std::string& cell : figures_of(*d, figures)) cells.push_back(std::move(cell));
-    cells.push_back(reason_of(*d, result));
-    table.add(cells);
+  headers.emplace_back("runs");
+  const std::size_t metric_columns = headers.size() - text_columns;
+  headers.emplace_back("");
+  TextTable table(headers);
+  for (const DesignAssessment* d : shown) {
+    std::vector<std::string> cells{result.chosen == d->index ? "▶" : "",
+                                   fmt::format("{}", d->index + 1)};
+    for (const auto& label : level_labels(study, d->index)) cells.push_back(label.value_or("·"));
+    for (std::string& cell : metric_cells(*d, metric_columns)) cells.push_back(std::move(cell));
+    cells.push_back(verdict_reason(*d, result));
+    table.add_row(cells);
   }
   const std::string title =
-      all ? "\n"
-          : "\n" + paint.bold("Pareto front: no other design is both cheaper and more available") +
-                paint.faint(misses.empty() ? ", according to the runs"
+      list_all
+          ? "\n"
+          : "\n" + style.bold("Pareto front: no other design is both cheaper and more available") +
+                style.faint(misses.empty() ? ", according to the runs"
                                            : ", according to the runs; and the nearest misses") +
                 "\n";
-  return title + table.text(paint, left);
+  return title + table.render(style, text_columns);
 }
 
 }  // namespace
 
-std::string plan_text(const LoadedStudy& loaded, const PlanResult& result, const Purchase& purchase,
-                      const Paint& paint, double seconds) {
+std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
+                      const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
-  return goals_text(loaded, result, paint, seconds) + chosen_text(study, result, paint) +
-         purchase_text(study, purchase, paint) + designs_text(study, result, paint);
+  return plan_header_text(loaded, result, style, elapsed_s) + chosen_text(study, result, style) +
+         purchase_text(study, purchase, style) + designs_table_text(study, result, style);
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
-                      const Purchase& purchase) {
+                      const PurchaseAnalysis& purchase) {
   const Study& study = *loaded.study;
-  Json json = json_head("plan", *loaded.base->topology, Row().add("study", study.name));
+  Json json = json_header("plan", *loaded.base->topology, Row().add("study", study.name));
   json["seed"] = study.campaign.seed;
   json["horizon_s"] = result.horizon.length_s();
   json["confidence"] = study.plan.confidence;
-  json["sure"] = result.sure;
+  json["sure"] = result.is_conclusive;
   json["chosen"] = result.chosen ? Json(*result.chosen + 1) : Json(nullptr);
   json["runs"] = result.runs;
   json["objectives"] = Json::array();
-  for (const Bound& bound : each_bound(study.plan)) {
-    Json one = {{"measure", bound.measure},
-                {bound.at_least ? "at_least" : "at_most", bound.limit},
-                {"tolerance", bound.tolerance}};
-    if (!bound.service.empty()) one["service"] = bound.service;
-    json["objectives"].push_back(std::move(one));
+  for (const MeasureBound& bound : flatten_bounds(study.plan)) {
+    Json entry = {{"measure", bound.measure},
+                  {bound.is_minimum ? "at_least" : "at_most", bound.limit},
+                  {"tolerance", bound.tolerance}};
+    if (!bound.service.empty()) entry["service"] = bound.service;
+    json["objectives"].push_back(std::move(entry));
   }
   json["designs"] = Json::array();
-  for (const PlannedDesign& d : result.designs) {
-    Json one = {{"design", d.number + 1},        {"label", study.label(d.number)},
-                {"verdict", word_of(d.verdict)}, {"runs", d.runs},
-                {"on_front", d.on_front},        {"cost_per_year", nullptr},
-                {"unavailability", nullptr}};
-    one["reason"] = result.chosen == d.number && result.sure ? "chosen" : reason_of(d, result);
-    if (!d.problem.empty()) one["problem"] = d.problem;
-    if (!d.missed.empty()) one["misses"] = d.missed;
-    if (d.dearer_by) one["costs_more_by_per_year"] = *d.dearer_by;
-    if (d.runs_within) one["availability_met_in_runs"] = *d.runs_within;
-    if (d.runs > 0 && d.estimates.costs) one["cost_per_year"] = json_of(cost_of(d));
+  for (const DesignAssessment& d : result.designs) {
+    Json entry = {{"design", d.index + 1},
+                  {"label", study.label(d.index)},
+                  {"verdict", verdict_name(d.verdict)},
+                  {"runs", d.runs},
+                  {"on_front", d.is_pareto_optimal},
+                  {"cost_per_year", nullptr},
+                  {"unavailability", nullptr}};
+    entry["reason"] =
+        result.chosen == d.index && result.is_conclusive ? "chosen" : verdict_reason(d, result);
+    if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason;
+    if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
+    if (d.extra_cost_per_year) entry["costs_more_by_per_year"] = *d.extra_cost_per_year;
+    if (d.share_of_runs_met) entry["availability_met_in_runs"] = *d.share_of_runs_met;
+    if (d.runs > 0 && d.estimates.costs) entry["cost_per_year"] = estimate_json(yearly_cost(d));
     for (const ServiceEstimates& s : d.estimates.services) {
-      if (s.part_of || s.unavailability.value != d.unavailability) continue;
-      one["unavailability"] = json_of(s.unavailability);
+      if (s.parent || s.unavailability.value != d.unavailability) continue;
+      entry["unavailability"] = estimate_json(s.unavailability);
     }
-    if (d.runs > 0) one["objectives"] = objectives_json(d);
-    json["designs"].push_back(std::move(one));
+    if (d.runs > 0) entry["objectives"] = objectives_json(d);
+    json["designs"].push_back(std::move(entry));
   }
-  add_purchase(purchase, json);
+  add_purchase_json(purchase, json);
   return json.dump(2) + "\n";
 }
 
 std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
   const Study& study = *loaded.study;
-  const auto row_of = [&](const PlannedDesign& d) {
-    const std::optional<Estimate> met = years_met(d);
-    return design_row(study, d.number)
-        .add({{{"verdict", word_of(d.verdict)},
-               {"chosen", result.chosen == d.number},
-               {"on_front", d.on_front},
+  const auto row_of = [&](const DesignAssessment& d) {
+    const std::optional<Estimate> met = availability_years_met(d);
+    return design_row(study, d.index)
+        .add({{{"verdict", verdict_name(d.verdict)},
+               {"chosen", result.chosen == d.index},
+               {"on_front", d.is_pareto_optimal},
                {"runs", d.runs},
                {"cost_per_year", d.cost_per_year},
                {"unavailability", d.unavailability},
                {"availability_met_in_years", met ? Json(met->value) : Json()}}});
   };
   std::vector<Row> rows{row_of({})};
-  for (const PlannedDesign& d : result.designs) rows.push_back(row_of(d));
-  return csv_of(rows);
+  for (const DesignAssessment& d : result.designs) rows.push_back(row_of(d));
+  return format_csv(rows);
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

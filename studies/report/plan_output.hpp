@@ -1,4 +1,4 @@
-// The answer of a plan: as text for people, as JSON and CSV for programs.
+// Formats the result of `nines plan` as text, JSON and CSV.
 #pragma once
 
 #include <string>
@@ -6,13 +6,13 @@
 #include "studies/purchase/purchase.hpp"
 #include "studies/report/text.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// `seconds` is how long the plan took; it stands in the text only.
-std::string plan_text(const LoadedStudy& loaded, const PlanResult& result, const Purchase& purchase,
-                      const Paint& paint, double seconds);
+/// Returns the terminal output of a plan. `elapsed_s` is the wall-clock time that the plan took.
+std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
+                      const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s);
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
-                      const Purchase& purchase);
+                      const PurchaseAnalysis& purchase);
 std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,4 +1,4 @@
-// A comparison for a pull request: a gate, and a summary in Markdown.
+// Reports a comparison of designs on a pull request: a regression check and a Markdown summary.
 #pragma once
 
 #include <optional>
@@ -7,17 +7,18 @@
 
 #include "studies/report/study_output.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// One sentence for each design that does not work, each service of the first design that another
-/// lacks, and each downtime, number of failed requests or of lost writes that is surely larger than
-/// in the first design by more than the share `tolerance`.
-std::vector<std::string> regressions(const Comparison& comparison,
-                                     const std::vector<NotCompared>& others, double tolerance);
+/// Returns one sentence for each regression: an invalid design, a service of the baseline that
+/// another design lacks, or downtime, failed requests or lost writes that significantly exceed the
+/// baseline's by more than the fraction `tolerance`.
+std::vector<std::string> find_regressions(const Comparison& comparison,
+                                          const std::vector<SkippedDesign>& skipped,
+                                          double tolerance);
 
-/// GitHub Flavored Markdown. `tolerance`: of the gate, if there is one.
+/// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.
 std::string comparison_markdown(const Comparison& comparison,
-                                const std::vector<NotCompared>& others, const Campaign& campaign,
+                                const std::vector<SkippedDesign>& skipped, const Campaign& campaign,
                                 std::optional<double> tolerance);
 
-}  // namespace nines::cli
+}  // namespace nines::report

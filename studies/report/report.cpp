@@ -9,175 +9,179 @@
 
 #include "engine/base/json.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/figures.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/named_estimates.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-const char* word_of(StoppedBy stopped_by) {
-  constexpr std::array kWords{"runs", "precision", "time", "interrupt"};
-  return kWords.at(static_cast<std::size_t>(stopped_by));
+const char* stop_reason_name(StopReason reason) {
+  constexpr std::array kReasonNames{"runs", "precision", "time", "interrupt"};
+  return kReasonNames.at(static_cast<std::size_t>(reason));
 }
 
-Json blame_json(const std::vector<BlameShare>& shares, const char* key) {
+Json cause_shares_json(const std::vector<CauseShare>& shares, const char* key) {
   Json list = Json::array();
-  for (const BlameShare& share : shares) {
+  for (const CauseShare& share : shares) {
     Json names = share.names;
     if (std::string_view(key) != "set") names = share.names.front();
-    list.push_back({{key, names}, {"downtime_share", json_of(share.share)}});
+    list.push_back({{key, names}, {"downtime_share", estimate_json(share.share)}});
   }
   return list;
 }
 
-template <class Of>
-void add(Json& json, const Of& measure, const Told& told) {
-  if (told.state == Told::State::none) return;
+template <class Accessor>
+void add_measure(Json& json, const Accessor& measure, const MeasureSlot& slot) {
+  if (slot.state == MeasureSlot::State::not_applicable) return;
   Json& out = json[measure.key];
-  if (told.state == Told::State::unseen) return;
+  if (slot.state == MeasureSlot::State::no_data) return;
   constexpr double kUnknown = std::numeric_limits<double>::infinity();
-  out = told.state == Told::State::sure
-            ? Json(*told.number)
-            : json_of(told.estimate().value_or(Estimate{kUnknown, kUnknown, kUnknown}));
-  if (const Quantiles* const q = told.quantiles) {
-    out["p50"] = json_of(q->p50);
-    out["p95"] = json_of(q->p95);
-    out["p99"] = json_of(q->p99);
+  out = slot.state == MeasureSlot::State::deterministic
+            ? Json(*slot.scalar)
+            : estimate_json(slot.estimate().value_or(Estimate{kUnknown, kUnknown, kUnknown}));
+  if (const Quantiles* const q = slot.quantiles) {
+    out["p50"] = estimate_json(q->p50);
+    out["p95"] = estimate_json(q->p95);
+    out["p99"] = estimate_json(q->p99);
   }
-  if (!measure.runs.most.empty()) out[measure.runs.most] = *told.number;
+  if (!measure.simulation.max_key.empty()) out[measure.simulation.max_key] = *slot.scalar;
 }
 
-void add(Json& json, const std::vector<FigureEstimate>& figures) {
-  for (const FigureEstimate& figure : figures) {
-    Json& out = json[figure.measure->key] = json_of(figure.estimate);
-    if (!figure.parts.empty()) out["by"] = Json::array();
-    for (const auto& [component, e] : figure.parts) {
-      out["by"].push_back(Row().add("component", component).add(row_of(e)).json());
+void add_extra_measures(Json& json, const std::vector<MeasureEstimate>& estimates) {
+  for (const MeasureEstimate& measured : estimates) {
+    Json& out = json[measured.measure->key] = estimate_json(measured.estimate);
+    if (!measured.by_component.empty()) out["by"] = Json::array();
+    for (const auto& [component, e] : measured.by_component) {
+      out["by"].push_back(Row().add("component", component).add(to_row(e)).to_json());
     }
   }
 }
 
-/// What is counted by the year, and behind each figure the same of a run.
-Json beside_runs(const Json& of_years, const Json& of_runs) {
+/// Returns `per_year`, with the matching per-run field inserted after each yearly rate.
+Json merge_per_run(const Json& per_year, const Json& per_run) {
   Json json = Json::object();
-  for (const auto& [key, value] : of_years.members()) {
+  for (const auto& [key, value] : per_year.members()) {
     json[key] = value;
-    if (const auto run_key = of_a_run(key)) json[*run_key] = of_runs.at(key);
+    if (const auto run_key = per_run_key(key)) json[*run_key] = per_run.at(key);
   }
   return json;
 }
 
-void add(Json& json, const std::vector<SeldomSeen>& warnings) {
-  for (const SeldomSeen& one : warnings) {
-    json[kSeldomSeen].push_back({{"set", one.names},
-                                 {"every_s", one.every_s},
-                                 {"share", one.share},
-                                 {"reason", name_of(one.reason)},
-                                 {"measure", one.measure}});
+void add_warnings(Json& json, const std::vector<SamplingWarning>& warnings) {
+  for (const SamplingWarning& warning : warnings) {
+    json[kSamplingWarningKey].push_back({{"set", warning.cause_names},
+                                         {"every_s", warning.mean_interval_s},
+                                         {"share", warning.share},
+                                         {"reason", name_of(warning.reason)},
+                                         {"measure", warning.measure_key}});
   }
 }
 
-void add(Json& json, const ServiceDataLoss& loss) {
-  if (loss.groups.empty()) return;
-  json["data_groups"] = loss.groups;
+void add_data_loss(Json& json, const ServiceDataLoss& loss) {
+  if (loss.data_groups.empty()) return;
+  json["data_groups"] = loss.data_groups;
   for (const auto& [key, sum] : {std::pair{"lost_writes_per_year", loss.lost_writes_per_year},
-                                 std::pair{"losses_per_year", loss.losses_per_year},
+                                 std::pair{"losses_per_year", loss.write_losses_per_year},
                                  std::pair{"data_losses_per_year", loss.data_losses_per_year}}) {
-    if (sum) json[key] = json_of(*sum);
+    if (sum) json[key] = estimate_json(*sum);
   }
 }
 
 Json service_json(const Estimates& estimates, std::size_t service) {
   const ServiceEstimates& s = estimates.services[service];
   Json json = Json::object();
-  const bool to_the_end = !s.until_first_outage;
+  const bool runs_to_horizon = !s.until_first_outage;
   for (const ServiceMeasure& measure : service_measures()) {
-    add(json, measure, measure.told(s));
-    if (measure.key == "nines" && to_the_end) json["downtime_carried_by_runs"] = s.carried_by_runs;
-    if (measure.key == "no_outage_probability" && to_the_end) {
-      Json& law = json["number_of_outages"] = Json::array();
-      for (const auto& [count, probability] : s.outages_law) {
-        law.push_back({{"outages", count}, {"probability", json_of(probability)}});
+    add_measure(json, measure, measure.read_slot(s));
+    if (measure.key == "nines" && runs_to_horizon)
+      json["downtime_carried_by_runs"] = s.effective_runs;
+    if (measure.key == "no_outage_probability" && runs_to_horizon) {
+      Json& distribution = json["number_of_outages"] = Json::array();
+      for (const auto& [count, probability] : s.outage_count_distribution) {
+        distribution.push_back({{"outages", count}, {"probability", estimate_json(probability)}});
       }
     }
-    if (measure.key == "time_to_first_outage_s" && !s.available_at.empty()) {
+    if (measure.key == "time_to_first_outage_s" && !s.point_availability.empty()) {
       Json& points = json["point_availability"] = Json::array();
-      for (const auto& [t_s, probability] : s.available_at) {
-        points.push_back({{"at_s", t_s}, {"available", json_of(probability)}});
+      for (const auto& [t_s, probability] : s.point_availability) {
+        points.push_back({{"at_s", t_s}, {"available", estimate_json(probability)}});
       }
     }
   }
-  add(json, s.figures);
-  if (!to_the_end) return json;
-  json["blame"] = blame_json(s.by_cause, "cause");
-  json["downtime_by_origin"] = blame_json(s.by_origin, "origin");
-  if (!s.by_work.empty()) json["downtime_by_work"] = blame_json(s.by_work, "work");
-  json["blame_by_set"] = blame_json(s.by_set, "set");
-  if (!s.failed_by_cause.empty()) json["failed_requests_by_cause"] = Json::array();
-  for (const BlameShare& b : s.failed_by_cause) {
+  add_extra_measures(json, s.extra_measures);
+  if (!runs_to_horizon) return json;
+  json["blame"] = cause_shares_json(s.downtime_by_cause, "cause");
+  json["downtime_by_origin"] = cause_shares_json(s.downtime_by_category, "origin");
+  if (!s.downtime_by_crew_phase.empty())
+    json["downtime_by_work"] = cause_shares_json(s.downtime_by_crew_phase, "work");
+  json["blame_by_set"] = cause_shares_json(s.downtime_by_cut_set, "set");
+  if (!s.failed_requests_by_cause.empty()) json["failed_requests_by_cause"] = Json::array();
+  for (const CauseShare& b : s.failed_requests_by_cause) {
     json["failed_requests_by_cause"].push_back(
-        {{"cause", b.names.front()}, {"share", json_of(b.share)}});
+        {{"cause", b.names.front()}, {"share", estimate_json(b.share)}});
   }
-  if (s.none_seen) json["no_downtime_seen"] = true;
-  if (s.runs_with_copies > 0) {
-    json["runs_with_copies"] = s.runs_with_copies;
-    json["unlisted_share"] = json_of(s.unlisted_share);
+  if (s.no_downtime_seen) json["no_downtime_seen"] = true;
+  if (s.runs_with_branches > 0) {
+    json["runs_with_copies"] = s.runs_with_branches;
+    json["unlisted_share"] = estimate_json(s.unlisted_downtime_share);
   }
-  add(json, s.seldom);
-  add(json, data_loss_of(estimates, s));
+  add_warnings(json, s.warnings);
+  add_data_loss(json, service_data_loss(estimates, s));
   if (!s.single_failures) return json;
   json["single_points"] = Json::array();
-  for (const ProvenPoint& point : s.single_failures->single_points)
-    json["single_points"].push_back({{"component", point.name}, {"why", point.why}});
-  add_pauses(json, *s.single_failures);
+  for (const SimulatedSpof& point : s.single_failures->spofs)
+    json["single_points"].push_back({{"component", point.name}, {"why", point.reason}});
+  add_pauses_json(json, *s.single_failures);
   return json;
 }
 
 Json group_json(const GroupEstimates& g) {
   Json json = Json::object();
-  for (const GroupMeasure& measure : group_measures()) add(json, measure, measure.told(g));
-  add(json, g.figures);
-  add(json, warnings_of(g));
+  for (const GroupMeasure& measure : group_measures())
+    add_measure(json, measure, measure.read_slot(g));
+  add_extra_measures(json, g.extra_measures);
+  add_warnings(json, warnings_of(g));
   return json;
 }
 
 Json costs_json(const CostEstimates& costs) {
   Json json = {{"currency", costs.currency}};
-  for (const auto& measure : cost_measures()) add(json, measure, measure.told(costs));
+  for (const auto& measure : cost_measures()) add_measure(json, measure, measure.read_slot(costs));
   return json;
 }
 
-Json doubt_json(const Report& report) {
-  const auto spread = [](const DoubtSpread& d, double factor = 1.0) {
+Json uncertainty_json(const RunReport& report) {
+  const auto spread_json = [](const MeasureUncertainty& d, double factor = 1.0) {
     return Json{{"mean", factor * d.mean},
-                {"mean_error", factor * d.mean_error},
+                {"mean_error", factor * d.standard_error},
                 {"simulation_sd", factor * d.simulation_sd},
                 {"input_sd", factor * d.input_sd},
                 {"p05", factor * d.p05},
                 {"p50", factor * d.p50},
                 {"p95", factor * d.p95}};
   };
-  const Per& per = report.estimates.per;
+  const RateBasis& basis = report.estimates.rate_basis;
   Json services = Json::object();
-  for (const ServiceDoubt& s : report.doubt->services) {
+  for (const ServiceUncertainty& s : report.uncertainty->services) {
     Json& service = services[s.service];
-    service = {{"unavailability", spread(s.unavailability)},
-               {"outages_per_year", spread(s.outages_per_year)}};
-    if (per.run) service["outages_per_run"] = spread(s.outages_per_year, per.run_y);
+    service = {{"unavailability", spread_json(s.unavailability)},
+               {"outages_per_year", spread_json(s.outages_per_year)}};
+    if (basis.is_per_run)
+      service["outages_per_run"] = spread_json(s.outages_per_year, basis.run_length_years);
   }
-  return {{"inputs", report.topology.doubts.size()},
-          {"samples", report.doubt->samples},
-          {"runs_each", report.doubt->runs_each},
+  return {{"inputs", report.topology.input_ranges.size()},
+          {"samples", report.uncertainty->sample_count},
+          {"runs_each", report.uncertainty->runs_per_sample},
           {"services", services}};
 }
 
-Json exact_json(const Report& report) {
-  Json json = {{"states", report.exact->states}, {"method", report.exact->method}};
+Json exact_json(const RunReport& report) {
+  Json json = {{"states", report.exact->state_count}, {"method", report.exact->method}};
   json["services"] = Json::object();
   for (std::size_t s = 0; s < report.exact->services.size(); ++s) {
     Json rows = Json::object();
-    for (const Checked& row : checked(report, s)) {
-      rows[row.measure] = {{"value", row.exact}, {"inside", row.inside()}};
+    for (const ExactCheck& row : compare_with_exact(report, s)) {
+      rows[row.measure] = {{"value", row.exact_value}, {"inside", row.is_in_interval()}};
     }
     json["services"][report.exact->services[s].name] = rows;
   }
@@ -186,138 +190,146 @@ Json exact_json(const Report& report) {
 
 }  // namespace
 
-std::vector<Checked> checked(const Report& report, std::size_t s) {
-  const ServiceEstimates& ours = report.estimates.services[s];
-  const ExactService& theirs = report.exact->services[s];
-  if (const auto& ahead = theirs.horizon) {
+std::vector<ExactCheck> compare_with_exact(const RunReport& report, std::size_t s) {
+  const ServiceEstimates& simulated = report.estimates.services[s];
+  const ExactService& solved = report.exact->services[s];
+  if (const auto& horizon = solved.horizon) {
     const double years = report.campaign.horizon_s / kYear_s;
-    return {{"unavailability", ours.unavailability, ahead->unavailability},
-            {"outages_per_year", ours.outages_per_year, ahead->outages / years},
-            {"no_outage_probability", ours.no_outage, ahead->no_outage}};
+    return {
+        {"unavailability", simulated.unavailability, horizon->unavailability},
+        {"outages_per_year", simulated.outages_per_year, horizon->expected_outages / years},
+        {"no_outage_probability", simulated.no_outage_probability, horizon->no_outage_probability}};
   }
-  std::vector<Checked> rows;
-  const auto check = [&](const auto& measure, const Told& told, const auto& exact,
-                         const std::string& of) {
-    // How much and how often: other figures say the same in other words.
-    const bool counts =
+  std::vector<ExactCheck> rows;
+  const auto check = [&](const auto& measure, const MeasureSlot& slot, const auto& exact,
+                         const std::string& suffix) {
+    // Compare only the unavailability and event rates; the other measures are redundant.
+    const bool is_compared =
         measure.kind == Measure::Kind::count_per_year || measure.key == "unavailability";
-    if (!counts || measure.exactly == nullptr || !told.estimate()) return;
-    const Exactly value = measure.exactly(exact);
-    if (value && *value) rows.push_back({std::string(measure.key) + of, *told.estimate(), **value});
+    if (!is_compared || measure.get_exact == nullptr || !slot.estimate()) return;
+    const ExactValue value = measure.get_exact(exact);
+    if (value && *value)
+      rows.push_back({std::string(measure.key) + suffix, *slot.estimate(), **value});
   };
-  for (const ServiceMeasure& m : service_measures()) check(m, m.told(ours), theirs, "");
+  for (const ServiceMeasure& m : service_measures()) check(m, m.read_slot(simulated), solved, "");
   for (const ExactGroup& exact : report.exact->groups) {
     for (const GroupEstimates& g : report.estimates.groups) {
-      if (s > 0 || g.name != exact.name) continue;  // once, with the first service
-      for (const GroupMeasure& m : group_measures()) check(m, m.told(g), exact, " of " + g.name);
+      if (s > 0 || g.name != exact.name) continue;  // list groups under the first service only
+      for (const GroupMeasure& m : group_measures())
+        check(m, m.read_slot(g), exact, " of " + g.name);
     }
   }
   return rows;
 }
 
-void add_pauses(Json& service, const SingleFailures& failures) {
+void add_pauses_json(Json& service, const SingleFailures& failures) {
   service["pauses"] = Json::array();
-  for (const Pause& pause : failures.pauses) {
-    service["pauses"].push_back(
-        {{"component", pause.part}, {"length_s", pause.length_s}, {"until", name_of(pause.until)}});
+  for (const ServicePause& pause : failures.pauses) {
+    service["pauses"].push_back({{"component", pause.component_name},
+                                 {"length_s", pause.duration_s},
+                                 {"until", name_of(pause.ended_by)}});
   }
 }
 
-Row importance_of(const Structure& s, std::uint32_t element) {
+Row importance_row(const StructuralAnalysis& s, std::uint32_t element) {
   const double unknown = std::nan("");
   const bool known = element < s.importance.size();
   const Importance m = known ? s.importance[element] : Importance{};
-  Row row{{{"unavailability", known ? s.elements[element].down : unknown},
+  Row row{{{"unavailability", known ? s.elements[element].down_probability : unknown},
            {"birnbaum", m.birnbaum},
            {"criticality", m.criticality},
-           {"diagnostic", m.diagnostic},
+           {"diagnostic", m.diagnostic_importance},
            {"fussell_vesely", m.fussell_vesely.value_or(unknown)},
-           {"risk_achievement", m.risk_achievement},
-           {"risk_reduction", m.risk_reduction},
+           {"risk_achievement", m.risk_achievement_worth},
+           {"risk_reduction", m.risk_reduction_worth},
            {"barlow_proschan", m.barlow_proschan.value_or(unknown)},
-           {"nines_gained_if_doubled", m.nines_gained_if_doubled},
-           {"nines_gained_if_repaired_twice_as_fast", m.nines_gained_if_repaired_twice_as_fast}}};
+           {"nines_gained_if_doubled", m.nines_gained_if_duplicated},
+           {"nines_gained_if_repaired_twice_as_fast", m.nines_gained_half_mttr}}};
   for (auto& [column, cell] : row.cells) cell = known ? cell : Json();
   return row;
 }
 
-Json json_head(const char* command, const Topology& topology, const Row& before) {
-  Row head{{{"schema_version", 1}, {"command", command}}};
-  head.add(before).add("topology", topology.name).add("input_hash", topology.input_hash);
-  return head.add("version", version()).json();
+Json json_header(const char* command, const Topology& topology, const Row& leading_fields) {
+  Row header{{{"schema_version", 1}, {"command", command}}};
+  header.add(leading_fields).add("topology", topology.name).add("input_hash", topology.input_hash);
+  return header.add("version", version()).to_json();
 }
 
-std::string report_json(const Report& report) {
+std::string report_json(const RunReport& report) {
   const Campaign& campaign = report.campaign;
-  const bool until_first = campaign.questions.until_first_outage;
-  Json json = json_head("run", report.topology);
+  const bool until_first_outage = campaign.measure_options.until_first_outage;
+  Json json = json_header("run", report.topology);
   json["seed"] = campaign.seed;
   json["runs"] = report.outcome.summary.runs;
-  json["horizon_s"] = Json::finite(campaign.horizon_s);
+  json["horizon_s"] = Json::finite_or_null(campaign.horizon_s);
   json["confidence"] = campaign.confidence;
-  json["stopped_by"] = word_of(report.outcome.stopped_by);
-  if (report.memoryless) json["memoryless"] = true;
-  if (until_first) json["until"] = "first-outage";
+  json["stopped_by"] = stop_reason_name(report.outcome.stop_reason);
+  if (report.is_memoryless) json["memoryless"] = true;
+  if (until_first_outage) json["until"] = "first-outage";
   if (campaign.steady_state) {
-    json["steady_state"] = {{"exact_start", report.outcome.warm_up.exact},
+    json["steady_state"] = {{"exact_start", report.outcome.warm_up.starts_in_equilibrium},
                             {"warm_up_s", report.outcome.warm_up.length_s},
-                            {"warm_up_end_found", report.outcome.warm_up.found}};
+                            {"warm_up_end_found", report.outcome.warm_up.transient_end_found}};
   }
-  json["uncertainty"] =
-      report.doubt != nullptr ? "simulation error and doubt about inputs" : "simulation error only";
+  json["uncertainty"] = report.uncertainty != nullptr ? "simulation error and doubt about inputs"
+                                                      : "simulation error only";
   const Estimates& estimates = report.estimates;
-  const Per& per = estimates.per;
-  const Estimates of_runs = of_years(estimates, per.years());
-  const auto told = [&](const Json& of_years, const auto& json_of_run) {
-    return per.run ? beside_runs(of_years, json_of_run()) : of_years;
+  const RateBasis& basis = estimates.rate_basis;
+  const Estimates per_run = scale_to_period(estimates, basis.period_years());
+  const auto with_per_run = [&](const Json& per_year, const auto& make_per_run) {
+    return basis.is_per_run ? merge_per_run(per_year, make_per_run()) : per_year;
   };
   json["services"] = Json::object();
   for (std::size_t i = 0; i < estimates.services.size(); ++i) {
     const ServiceEstimates& s = estimates.services[i];
-    const Json one = told(service_json(estimates, i), [&] { return service_json(of_runs, i); });
-    if (!s.part_of) {
-      json["services"][s.name] = one;
+    const Json entry =
+        with_per_run(service_json(estimates, i), [&] { return service_json(per_run, i); });
+    if (!s.parent) {
+      json["services"][s.name] = entry;
       continue;
     }
-    const std::string& whole = estimates.services[*s.part_of].name;
-    json["services"][whole]["classes"][s.name.substr(whole.size() + 1)] = one;
+    const std::string& parent_name = estimates.services[*s.parent].name;
+    json["services"][parent_name]["classes"][s.name.substr(parent_name.size() + 1)] = entry;
   }
   json["groups"] = Json::object();
   for (std::size_t i = 0; i < estimates.groups.size(); ++i) {
-    json["groups"][estimates.groups[i].name] =
-        told(group_json(estimates.groups[i]), [&] { return group_json(of_runs.groups[i]); });
+    json["groups"][estimates.groups[i].name] = with_per_run(
+        group_json(estimates.groups[i]), [&] { return group_json(per_run.groups[i]); });
   }
   if (report.exact != nullptr) json["exact"] = exact_json(report);
   json["objectives"] = Json::object();
   for (const ObjectiveEstimate& o : report.estimates.objectives) {
-    Json& objective = json["objectives"][o.of.empty() ? o.name : o.name + ":" + o.of];
-    objective = {{"target", o.target}, {"met_probability", json_of(o.met)}};
-    if (o.met_on_average) objective["met_on_average"] = *o.met_on_average;
-    if (o.met_counting_requests)
-      objective["met_probability_counting_requests"] = json_of(*o.met_counting_requests);
-    objective["verdict"] = name_of(status_of(o, report.gate));
+    Json& objective = json["objectives"][o.subject.empty() ? o.name : o.name + ":" + o.subject];
+    objective = {{"target", o.target}, {"met_probability", estimate_json(o.met_probability)}};
+    if (o.is_met_on_average) objective["met_on_average"] = *o.is_met_on_average;
+    if (o.met_with_requests_probability)
+      objective["met_probability_counting_requests"] =
+          estimate_json(*o.met_with_requests_probability);
+    objective["verdict"] = name_of(objective_status(o, report.required_share));
   }
-  if (report.doubt != nullptr) json["input_uncertainty"] = doubt_json(report);
+  if (report.uncertainty != nullptr) json["input_uncertainty"] = uncertainty_json(report);
   if (estimates.costs) {
-    json["costs"] = told(costs_json(*estimates.costs), [&] { return costs_json(*of_runs.costs); });
+    json["costs"] =
+        with_per_run(costs_json(*estimates.costs), [&] { return costs_json(*per_run.costs); });
   }
-  json["assumed_repair_s"] = report.estimates.assumed_repair_s;
+  json["assumed_repair_s"] = report.estimates.assumed_outage_s;
   return json.dump(2) + "\n";
 }
 
-std::string report_csv(const Report& report, bool table) {
-  std::vector<Figure> figures = figures_of(report.estimates);
+std::string report_csv(const RunReport& report, bool dataframe_csv) {
+  std::vector<NamedEstimate> estimates = flatten_estimates(report.estimates);
   auto at = std::ranges::find_if(
-      figures, [](const Figure& f) { return f.measure.starts_with("objective_"); });
+      estimates, [](const NamedEstimate& f) { return f.measure.starts_with("objective_"); });
   for (std::size_t s = 0; report.exact != nullptr && s < report.exact->services.size(); ++s) {
-    for (const Checked& row : checked(report, s)) {
-      const Estimate value{row.exact, std::nan(""), std::nan("")};
-      at = figures.insert(at, {report.exact->services[s].name, "exact_" + row.measure, value}) + 1;
+    for (const ExactCheck& row : compare_with_exact(report, s)) {
+      const Estimate value{row.exact_value, std::nan(""), std::nan("")};
+      at =
+          estimates.insert(at, {report.exact->services[s].name, "exact_" + row.measure, value}) + 1;
     }
   }
-  std::vector<Row> rows{csv_row({}, table)};
-  for (const Figure& figure : figures) rows.push_back(csv_row(figure, table));
-  return csv_of(rows);
+  std::vector<Row> rows{csv_row({}, dataframe_csv)};
+  for (const NamedEstimate& named : estimates) rows.push_back(csv_row(named, dataframe_csv));
+  return format_csv(rows);
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,62 +1,68 @@
-// The result of a run: as text for people, as JSON and CSV for programs.
+// Formats the result of `nines run` as text, JSON and CSV.
+//
+// This folder holds all output formats; start at `RunReport` here, then text.hpp. summary/ has the
+// summary of a run, html.hpp the HTML report, purchase/ the purchase report, lesson/ lesson texts.
 #pragma once
 
 #include <string>
 
-#include "studies/estimate/figures.hpp"
+#include "studies/estimate/named_estimates.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/text.hpp"
 #include "studies/uncertainty/uncertainty.hpp"
 #include "studies/version/version.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-struct Report {
+struct RunReport {
   const Topology& topology;
   const Campaign& campaign;
-  const Outcome& outcome;
+  const CampaignOutcome& outcome;
   const Estimates& estimates;
-  bool memoryless = false;
-  const Exact* exact = nullptr;       ///< with --check-exact: what the figures should be
-  const InputDoubt* doubt = nullptr;  ///< with --input-uncertainty
-  double gate = kDefaultGate;         ///< share of the runs that must meet each objective
+  bool is_memoryless = false;
+  const ExactSolution* exact = nullptr;           ///< null without `--check-exact`
+  const InputUncertainty* uncertainty = nullptr;  ///< null without `--input-uncertainty`
+  double required_share = kDefaultRequiredShare;  ///< share of runs that must meet each objective
 };
 
-/// An estimate and what it should be.
-struct Checked {
+/// A simulated estimate, paired with the exact value from the Markov chain.
+struct ExactCheck {
   std::string measure;
   Estimate estimate;
-  double exact = 0.0;
-  bool inside() const { return estimate.low <= exact && exact <= estimate.high; }
+  double exact_value = 0.0;
+  bool is_in_interval() const {
+    return estimate.low <= exact_value && exact_value <= estimate.high;
+  }
 };
 
-/// Of the horizon, where the runs begin with all new and the chain tells of that; else of the long
-/// run.
-std::vector<Checked> checked(const Report& report, std::size_t service);
+/// Pairs the estimates of `service` with their exact values: those over the horizon if the exact
+/// solution has them, otherwise those of the steady state.
+std::vector<ExactCheck> compare_with_exact(const RunReport& report, std::size_t service);
 
-/// How the JSON of each command begins. `before`: what stands before the name of the topology.
-Json json_head(const char* command, const Topology& topology, const Row& before = {});
-inline Json json_of(const Estimate& estimate) { return row_of(estimate).json(); }
-/// `table`: with the columns that all commands share. Else the first one is called `subject`.
-inline Row csv_row(const Figure& figure, bool table, const char* subject = "service") {
-  return table ? table_row_of(figure) : row_of(figure, subject);
+/// Returns the first fields of a command's JSON output. `leading_fields` go before "topology".
+Json json_header(const char* command, const Topology& topology, const Row& leading_fields = {});
+inline Json estimate_json(const Estimate& estimate) { return to_row(estimate).to_json(); }
+/// Returns a CSV row. `subject_column` names the first column, unless `dataframe_csv` is set.
+inline Row csv_row(const NamedEstimate& named, bool dataframe_csv,
+                   const char* subject_column = "service") {
+  return dataframe_csv ? to_dataframe_row(named) : to_row(named, subject_column);
 }
 
-/// Adds the list `pauses` to the JSON of a service, for `run` and `spof`.
-void add_pauses(Json& service, const SingleFailures& failures);
+/// Adds the "pauses" list to the JSON of a service, for `nines run` and `nines spof`.
+void add_pauses_json(Json& service, const SingleFailures& failures);
 
-/// How much hangs on an element; null where that is not known.
-Row importance_of(const Structure& structure, std::uint32_t element);
+/// Returns the importance measures of an element (Birnbaum and others); unknown values are null.
+Row importance_row(const StructuralAnalysis& structure, std::uint32_t element);
 
-/// `seconds` is how long it took; it stands in the text only.
-std::string report_text(const Report& report, const Paint& paint, double seconds);
-/// Equal runs give equal bytes: no times, hosts, threads or output flags.
-std::string report_json(const Report& report);
-std::string report_csv(const Report& report, bool table);
+/// Returns the detailed terminal output. `elapsed_s` is the wall-clock time of the simulation.
+std::string report_text(const RunReport& report, const AnsiStyle& style, double elapsed_s);
+/// Returns reproducible JSON, which contains no timings, host names, thread counts or output flags.
+std::string report_json(const RunReport& report);
+std::string report_csv(const RunReport& report, bool dataframe_csv);
 
-/// The JSON Schemas of what commands print with --json.
+/// These functions return the JSON Schema of each command's `--json` output.
 std::string result_schema();
 std::string solve_schema();
 std::string spof_schema();
@@ -66,4 +72,4 @@ std::string export_schema();
 std::string trace_schema();
 std::string sources_schema();
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,3 +1,4 @@
+// The detailed terminal output of `nines run`.
 #include "studies/report/report.hpp"
 
 #include <algorithm>
@@ -8,16 +9,16 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-constexpr std::size_t kMostServicesInFull = 3;
-constexpr std::size_t kMostServicesInTable = 20;
-constexpr std::size_t kMostPartsInText = 6;  // of services: reads and writes, shards
-constexpr std::size_t kMostGroupsInFull = 4;
-constexpr std::size_t kMostBlamedInText = 5;
+constexpr std::size_t kMaxDetailedServices = 3;
+constexpr std::size_t kMaxServicesInTable = 20;
+constexpr std::size_t kMaxClassesInTable = 6;  // request classes: reads, writes, shards
+constexpr std::size_t kMaxDetailedGroups = 4;
+constexpr std::size_t kMaxCausesShown = 5;
 
-std::string bar(double share) {
+std::string share_bar(double share) {
   constexpr double kWidth = 24.0;
   static const char* const kEighths[] = {"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"};
   const auto eighths = static_cast<std::size_t>(std::llround(share * kWidth * 8.0));
@@ -26,637 +27,672 @@ std::string bar(double share) {
   return out + kEighths[eighths % 8];
 }
 
-/// A probability, with its interval; never "100 %" of a thing of which only the runs were seen.
-std::string probability_text(const Estimate& p, const Paint& paint) {
-  const double half = 0.5 * (p.high - p.low);
-  const auto as_percent = [half](double x) { return percent(x, half); };
+/// Formats a probability with its confidence interval, showing "100 %" only if it is certain.
+std::string probability_text(const Estimate& p, const AnsiStyle& style) {
+  const double half_width = 0.5 * (p.high - p.low);
+  const auto as_percent = [half_width](double x) { return format_percent(x, half_width); };
   if (p.low >= 1.0 - 1e-14) return "100 %";
   if (p.value >= 1.0) return fmt::format("more than {} %", as_percent(p.low));
-  return paint.with(p, as_percent, "%");
+  return style.estimate(p, as_percent, "%");
 }
 
-/// "half shorter than 2 h  (1 h … 3 h)"; where the end of the runs hides it, what is known.
-std::string quantile_text(const std::string& words, const Estimate& e, const Paint& paint) {
+/// Formats a quantile as "half shorter than 2 h  (1 h … 3 h)", or as a lower limit if censored.
+std::string quantile_text(const std::string& prefix, const Estimate& e, const AnsiStyle& style) {
   if (std::isinf(e.value)) {
-    return fmt::format("{} {} at least: runs end before", words, duration(e.low));
+    return fmt::format("{} {} at least: runs end before", prefix, format_duration(e.low));
   }
-  return words + " " + paint.with(e, duration);
+  return prefix + " " + style.estimate(e, format_duration);
 }
 
-/// A share of the downtime in whole per cent.
-std::string whole_percent(double share) {
+std::string format_whole_percent(double share) {
   const double value = share * 100.0;
   return value > 0 && value < 0.5 ? "<1" : fmt::format("{:.0f}", value);
 }
 
-std::size_t widest_name(const std::vector<BlameShare>& shares) {
-  constexpr std::size_t kWidest = 48;
-  std::size_t widest = 0;
-  for (const BlameShare& share : first_of(shares, kMostBlamedInText)) {
-    widest = std::max(widest, columns(blamed_name(share.names)));
+std::size_t max_name_width(const std::vector<CauseShare>& shares) {
+  constexpr std::size_t kMaxWidth = 48;
+  std::size_t name_width = 0;
+  for (const CauseShare& share : first_n(shares, kMaxCausesShown)) {
+    name_width = std::max(name_width, display_width(format_cause(share.names)));
   }
-  return std::min(widest, kWidest);
+  return std::min(name_width, kMaxWidth);
 }
 
-void add_blame(std::string& out, const std::string& title, const std::vector<BlameShare>& shares,
-               std::size_t width, const Paint& paint) {
+void add_causes(std::string& out, const std::string& title, const std::vector<CauseShare>& shares,
+                std::size_t width, const AnsiStyle& style) {
   if (shares.empty()) return;
-  out += paint.heading(title);
-  const std::size_t shown = std::min(shares.size(), kMostBlamedInText);
+  out += style.heading(title);
+  const std::size_t shown = std::min(shares.size(), kMaxCausesShown);
   for (std::size_t i = 0; i < shown; ++i) {
     const Estimate& e = shares[i].share;
-    out += fmt::format(
-        "  {}  {} {}  {}\n", padded(blamed_name(shares[i].names), width),
-        paint.warm(padded(bar(e.value), 24)), fmt::format("{:>3} %", whole_percent(e.value)),
-        paint.faint(fmt::format("({} … {})", whole_percent(e.low), whole_percent(e.high))));
+    out += fmt::format("  {}  {} {}  {}\n", pad_right(format_cause(shares[i].names), width),
+                       style.warning(pad_right(share_bar(e.value), 24)),
+                       fmt::format("{:>3} %", format_whole_percent(e.value)),
+                       style.faint(fmt::format("({} … {})", format_whole_percent(e.low),
+                                               format_whole_percent(e.high))));
   }
   if (shares.size() > shown) {
-    out += "  " + paint.faint(fmt::format("and {} more", shares.size() - shown)) + "\n";
+    out += "  " + style.faint(fmt::format("and {} more", shares.size() - shown)) + "\n";
   }
 }
 
-void add_response(std::string& out, const ServiceEstimates& s, const std::string& per,
-                  const Paint& paint) {
-  if (s.response_s && s.response_s->value > 0) {
-    out += row("response", paint.with(*s.response_s, duration, "on average"));
+void add_response_times(std::string& out, const ServiceEstimates& s, const std::string& period,
+                        const AnsiStyle& style) {
+  if (s.response_time_s && s.response_time_s->value > 0) {
+    out += row("response", style.estimate(*s.response_time_s, format_duration, "on average"));
     if (const auto& q = s.response_quantiles_s) {
-      out += row("", "one request in 20 slower than " + paint.with(q->p95, duration));
-      out += row("", "one request in 100 slower than " + paint.with(q->p99, duration));
+      out += row("", "one request in 20 slower than " + style.estimate(q->p95, format_duration));
+      out += row("", "one request in 100 slower than " + style.estimate(q->p99, format_duration));
     } else {
       out += row(
-          "", paint.faint("no quantiles: the members have more than eight different capacities"));
+          "", style.faint("no quantiles: the members have more than eight different capacities"));
     }
   }
   if (s.saturated_per_year_s->value > 0) {
-    out += row("overload", paint.with(*s.saturated_per_year_s, duration, per));
-    out += row("", paint.faint("a queue grew without limit: these requests have no response time"));
+    out += row("overload", style.estimate(*s.saturated_per_year_s, format_duration, period));
+    out += row("", style.faint("a queue grew without limit: these requests have no response time"));
   }
 }
 
-std::string warnings_text(const std::vector<SeldomSeen>& warnings, const Paint& paint) {
+std::string warnings_text(const std::vector<SamplingWarning>& warnings, const AnsiStyle& style) {
   std::string out;
-  for (const SeldomSeen& one : warnings) {
-    const std::string name = blamed_name(one.names);
-    const std::string figure = one.measure == "unavailability"             ? "downtime"
-                               : one.measure == "failed_requests_per_year" ? "failed requests"
-                                                                           : "losses";
+  for (const SamplingWarning& warning : warnings) {
+    const std::string name = format_cause(warning.cause_names);
+    const std::string metric = warning.measure_key == "unavailability" ? "downtime"
+                               : warning.measure_key == "failed_requests_per_year"
+                                   ? "failed requests"
+                                   : "losses";
     std::array<std::string, 2> lines;
-    if (one.reason == SeldomSeen::Reason::undersampled) {
-      lines = {fmt::format("seldom seen: {}, once in {},", name, duration(one.every_s)),
-               fmt::format("with about {} % of the {}", whole_percent(std::min(1.0, one.share)),
-                           figure)};
-    } else if (one.reason == SeldomSeen::Reason::not_sampled) {
+    if (warning.reason == SamplingWarning::Reason::undersampled) {
+      lines = {fmt::format("seldom seen: {}, once in {},", name,
+                           format_duration(warning.mean_interval_s)),
+               fmt::format("with about {} % of the {}",
+                           format_whole_percent(std::min(1.0, warning.share)), metric)};
+    } else if (warning.reason == SamplingWarning::Reason::not_sampled) {
       lines = {fmt::format("sampled too rarely: {}; its possible harm", name),
-               fmt::format("is in the upper limit of the {}", figure)};
+               fmt::format("is in the upper limit of the {}", metric)};
     } else {
       lines = {fmt::format("plain runs and rare-event sampling disagree on {};", name),
-               fmt::format("the interval of the {} spans both", figure)};
+               fmt::format("the interval of the {} spans both", metric)};
     }
-    for (const std::string& line : lines) out += row("", paint.warm(line));
+    for (const std::string& line : lines) out += row("", style.warning(line));
   }
   return out;
 }
 
-/// What was lost of acknowledged writes.
-std::string losses_text(const GroupEstimates& g, const std::string& per, const Paint& paint) {
+/// Returns the section on a group's lost writes and data losses; "" if it has no replication.
+std::string losses_text(const GroupEstimates& g, const std::string& period,
+                        const AnsiStyle& style) {
   if (!g.losses) return {};
   const LossEstimates& l = *g.losses;
-  if (!l.followed) {
-    return paint.heading(fmt::format("data of {}", g.name)) +
-           row("data losses", rate_text(l.data_losses_per_year, per, paint)) +
-           warnings_text(l.seldom, paint);
+  if (!l.tracks_write_losses) {
+    return style.heading(fmt::format("data of {}", g.name)) +
+           row("data losses", format_rate(l.data_losses_per_year, period, style)) +
+           warnings_text(l.warnings, style);
   }
-  std::string out = paint.heading(fmt::format("acknowledged writes lost by {}", g.name));
-  if (l.counted) {
+  std::string out = style.heading(fmt::format("acknowledged writes lost by {}", g.name));
+  if (l.has_write_rate) {
     out += row("lost", l.lost_writes_per_year.value > 0
-                           ? rate_text(l.lost_writes_per_year, per, paint)
+                           ? format_rate(l.lost_writes_per_year, period, style)
                            : fmt::format("none seen; fewer than {} losses {}",
-                                         number(l.losses_per_year.high), per));
+                                         format_number(l.write_losses_per_year.high), period));
     const auto& q = l.lost_writes_quantiles;
     if (q.p95.value > 0) {
-      out += row("", fmt::format("one {} in 20 more than {}{}", per.substr(2), number(q.p95.value),
-                                 paint.within(q.p95, number)));
+      out += row("", fmt::format("one {} in 20 more than {}{}", period.substr(2),
+                                 format_number(q.p95.value), style.interval(q.p95, format_number)));
     }
   }
-  if (l.losses_per_year.value > 0 || !l.counted) {
-    out += row("losses", rate_text(l.losses_per_year, per, paint));
+  if (l.write_losses_per_year.value > 0 || !l.has_write_rate) {
+    out += row("losses", format_rate(l.write_losses_per_year, period, style));
   }
-  if (l.writes && l.counted) {
-    out += row("", paint.with(l.writes->mean_s, number, "writes each on average") + ", at most " +
-                       number(l.largest_loss));
+  if (l.writes_per_loss && l.has_write_rate) {
+    out +=
+        row("", style.estimate(l.writes_per_loss->mean_s, format_number, "writes each on average") +
+                    ", at most " + format_number(l.max_writes_per_loss));
   }
-  if (l.reach_s && l.reach_s->mean_s.value > 0) {
-    out += row("recovery point", paint.with(l.reach_s->mean_s, duration, "back on average") +
-                                     ", at most " + duration(l.furthest_s));
+  if (l.recovery_point_s && l.recovery_point_s->mean_s.value > 0) {
+    out += row("recovery point",
+               style.estimate(l.recovery_point_s->mean_s, format_duration, "back on average") +
+                   ", at most " + format_duration(l.max_recovery_point_s));
   }
   if (l.data_losses_per_year.value > 0) {
-    out += row("data losses", paint.bad(rate_text(l.data_losses_per_year, per, paint)));
+    out += row("data losses", style.bad(format_rate(l.data_losses_per_year, period, style)));
   }
-  return out + warnings_text(l.seldom, paint);
+  return out + warnings_text(l.warnings, style);
 }
 
-/// The share of the takeovers of a group that are left to people.
-double share_by_hand(const Topology& topology, const std::string& group) {
+double manual_failover_share(const Topology& topology, const std::string& group) {
   const auto at = std::ranges::find(topology.groups, group, &TopologyGroup::name);
   return at == topology.groups.end() ? 0.0 : 1.0 - at->settings.number_or("automatic", 1.0);
 }
 
-std::string group_text(const Topology& topology, const GroupEstimates& g, const std::string& per,
-                       const Paint& paint) {
+std::string group_text(const Topology& topology, const GroupEstimates& g, const std::string& period,
+                       const AnsiStyle& style) {
   std::string out;
-  const auto delay = [&](const char* label, const std::optional<DelayEstimate>& d) {
+  const auto add_delay = [&](const char* label, const std::optional<DurationEstimate>& d) {
     if (!d || !(d->quantiles_s.p99.value > 0)) return;
-    if (d->share_of_long > 0 && d->share_of_long < 0.4) {
-      const double by_hand = &d == &g.detection ? 0.0 : share_by_hand(topology, g.name);
-      out +=
-          row(label,
-              fmt::format("usually {}; one in {} {} {}", duration(d->quantiles_s.p50.value),
-                          number(std::round(1.0 / (by_hand > 0 ? by_hand : d->share_of_long))),
-                          by_hand > 0 ? "by hand," : "takes longer,", duration(d->mean_of_long_s)));
-      const bool some_fail = &d != &g.detection && g.failed_per_year.value > 0;
-      out +=
-          row("", paint.with(d->mean_s, duration,
-                             some_fail ? "on average of those that came to an end" : "on average"));
+    if (d->tail_share > 0 && d->tail_share < 0.4) {
+      const double manual = &d == &g.detection_time ? 0.0 : manual_failover_share(topology, g.name);
+      out += row(
+          label,
+          fmt::format("usually {}; one in {} {} {}", format_duration(d->quantiles_s.p50.value),
+                      format_number(std::round(1.0 / (manual > 0 ? manual : d->tail_share))),
+                      manual > 0 ? "by hand," : "takes longer,", format_duration(d->tail_mean_s)));
+      const bool some_failed = &d != &g.detection_time && g.failed_failovers_per_year.value > 0;
+      out += row("", style.estimate(
+                         d->mean_s, format_duration,
+                         some_failed ? "on average of those that came to an end" : "on average"));
       return;
     }
-    out += row(label, paint.with(d->mean_s, duration, "on average"));
-    out += row("", quantile_text("one in 20 longer than", d->quantiles_s.p95, paint));
+    out += row(label, style.estimate(d->mean_s, format_duration, "on average"));
+    out += row("", quantile_text("one in 20 longer than", d->quantiles_s.p95, style));
   };
-  const auto some = [&](const char* label, const Estimate& e) {
-    if (e.value > 0) out += row(label, rate_text(e, per, paint));
+  const auto add_rate = [&](const char* label, const Estimate& e) {
+    if (e.value > 0) out += row(label, format_rate(e, period, style));
   };
-  if (g.takes_over) {
-    out += row("tried", rate_text(g.failovers_per_year, per, paint));
-    some("failed", g.failed_per_year);
-    some("unfounded", g.unfounded_per_year);
-    some("failbacks", g.failbacks_per_year);
+  if (g.has_failover) {
+    out += row("tried", format_rate(g.failovers_per_year, period, style));
+    add_rate("failed", g.failed_failovers_per_year);
+    add_rate("unfounded", g.false_alarms_per_year);
+    add_rate("failbacks", g.failbacks_per_year);
   } else {
-    some("false alarms", g.unfounded_per_year);
+    add_rate("false alarms", g.false_alarms_per_year);
   }
-  delay("detection", g.detection);
-  delay("takeover", g.takeover);
-  delay("recovery", g.recovery);
+  add_delay("detection", g.detection_time);
+  add_delay("takeover", g.failover_time);
+  add_delay("recovery", g.recovery_time);
   if (g.split_brain_per_year_s.value > 0) {
-    out += row("split brain", paint.bad(duration(g.split_brain_per_year_s.value) + " " + per) +
-                                  paint.within(g.split_brain_per_year_s, duration));
+    out += row("split brain",
+               style.bad(format_duration(g.split_brain_per_year_s.value) + " " + period) +
+                   style.interval(g.split_brain_per_year_s, format_duration));
   }
   if (g.unknown_commits_per_year && g.unknown_commits_per_year->value > 0) {
-    out += row("unknown", rate_text(*g.unknown_commits_per_year, per, paint));
-    out += row("", paint.faint("writes under way at a failure, which may be done or not"));
+    out += row("unknown", format_rate(*g.unknown_commits_per_year, period, style));
+    out += row("", style.faint("writes under way at a failure, which may be done or not"));
   }
-  out += figures_text(g.figures, per, paint);
-  if (!out.empty()) {  // else nothing was ever to be noticed, or it takes no time
-    const char* const what = g.takes_over ? "failovers" : g.figures.empty() ? "checks" : "members";
-    out = paint.heading(fmt::format("{} of {}", what, g.name)) + out;
+  out += extra_measures_text(g.extra_measures, period, style);
+  if (!out.empty()) {  // empty if no failure was detected, or detection takes no time
+    const char* const topic = g.has_failover             ? "failovers"
+                              : g.extra_measures.empty() ? "checks"
+                                                         : "members";
+    out = style.heading(fmt::format("{} of {}", topic, g.name)) + out;
   }
-  if (g.buffer) {
-    out += paint.heading(fmt::format("writes that wait in {}", g.name)) +
-           row("waiting", paint.with(g.buffer->waiting, number, "on average") + ", at most " +
-                              number(g.buffer->most)) +
-           row("each for", paint.with(g.buffer->wait_s, duration, "on average"));
+  if (g.queue) {
+    out += style.heading(fmt::format("writes that wait in {}", g.name)) +
+           row("waiting", style.estimate(g.queue->mean_backlog, format_number, "on average") +
+                              ", at most " + format_number(g.queue->max_backlog)) +
+           row("each for", style.estimate(g.queue->mean_wait_s, format_duration, "on average"));
   }
-  return out + losses_text(g, per, paint);
+  return out + losses_text(g, period, style);
 }
 
-std::string first_outage_text(const ServiceEstimates& s, const Paint& paint) {
+std::string first_outage_text(const ServiceEstimates& s, const AnsiStyle& style) {
   std::string out;
   if (s.first_outage_s) {
-    out += row("first outage", paint.bold("after " + duration(s.first_outage_s->value)) +
-                                   " on average" + paint.within(*s.first_outage_s, duration));
+    out +=
+        row("first outage", style.bold("after " + format_duration(s.first_outage_s->value)) +
+                                " on average" + style.interval(*s.first_outage_s, format_duration));
   }
   if (s.first_outage_quantiles_s) {
-    const Estimate& half = s.first_outage_quantiles_s->p50;
-    out += row("", std::isinf(half.value) ? "fewer than half of the runs have one"
-                                          : quantile_text("half of the runs by", half, paint));
+    const Estimate& median = s.first_outage_quantiles_s->p50;
+    out += row("", std::isinf(median.value) ? "fewer than half of the runs have one"
+                                            : quantile_text("half of the runs by", median, style));
   } else {
     out += row("first outage", "none in any run");
   }
   return out;
 }
 
-/// How to see more of what is rare: a precision that was reached without it does not help.
-std::string more_runs(const Report& report, const ServiceEstimates& s) {
+/// Suggests the option that would sample more rare outages, given the options already in use.
+std::string more_runs_hint(const RunReport& report, const ServiceEstimates& s) {
   if (!samples_rare_events(report.campaign.sampling) && !report.campaign.precision)
     return "Leave out --runs and --plain";
   if (!report.campaign.precision) return "Add --precision 5%";
-  if (s.runs_with_copies > 0) return "Allow more time";
-  const double enough = runs_past_doubt(s, report.campaign.horizon_s);
-  const double digit = std::pow(10.0, std::floor(std::log10(std::max(1.0, enough))));
-  return fmt::format("Take --runs {:.0f} instead", std::ceil(enough / digit) * digit);
+  if (s.runs_with_branches > 0) return "Allow more time";
+  const double needed = runs_to_clear_warnings(s, report.campaign.horizon_s);
+  const double step = std::pow(10.0, std::floor(std::log10(std::max(1.0, needed))));
+  return fmt::format("Take --runs {:.0f} instead", std::ceil(needed / step) * step);
 }
 
-/// How a bad run looks; of a service that most runs never see down, how many do.
-std::string spread_text(const Report& report, const ServiceEstimates& s, const Paint& paint) {
-  const bool yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
-  const Quantiles& years = s.downtime_quantiles_s;
-  const char* const one = yearly ? "year" : "run";
-  if (const std::optional<double> in = runs_to_an_outage(s)) {
-    std::string words =
-        fmt::format("one {} in {} has an outage", one,
-                    *in < 1e15 ? grouped(static_cast<std::uint64_t>(*in)) : number(*in));
-    if (const auto& lengths = s.outage_length_quantiles_s;
-        lengths && std::isfinite(lengths->p50.value)) {
-      words += "; half of them are longer than " + duration(lengths->p50.value);
+/// Gives the 95th and 99th percentiles of downtime or, if outages are rare, how many runs have one.
+std::string bad_year_text(const RunReport& report, const ServiceEstimates& s,
+                          const AnsiStyle& style) {
+  const bool is_yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
+  const Quantiles& quantiles = s.downtime_quantiles_s;
+  const char* const period = is_yearly ? "year" : "run";
+  if (const std::optional<double> one_in_n = runs_per_outage(s)) {
+    std::string text =
+        fmt::format("one {} in {} has an outage", period,
+                    *one_in_n < 1e15 ? format_integer(static_cast<std::uint64_t>(*one_in_n))
+                                     : format_number(*one_in_n));
+    if (const auto& durations = s.outage_duration_quantiles_s;
+        durations && std::isfinite(durations->p50.value)) {
+      text += "; half of them are longer than " + format_duration(durations->p50.value);
     }
-    return row("", words);
+    return row("", text);
   }
   std::string out;
-  const char* const scaled = yearly || report.estimates.per.run ? "" : " a year";
-  for (const auto& [of, quantile] : {std::pair(20, years.p95), std::pair(100, years.p99)}) {
-    out += row("", fmt::format("one {} in {} above {}{}{}", one, of, duration(quantile.value),
-                               scaled, paint.within(quantile, duration)));
+  const char* const suffix = is_yearly || report.estimates.rate_basis.is_per_run ? "" : " a year";
+  for (const auto& [one_in_n, quantile] :
+       {std::pair(20, quantiles.p95), std::pair(100, quantiles.p99)}) {
+    out += row("", fmt::format("one {} in {} above {}{}{}", period, one_in_n,
+                               format_duration(quantile.value), suffix,
+                               style.interval(quantile, format_duration)));
   }
   return out;
 }
 
-std::string failed_requests_text(const ServiceEstimates& s, const std::string& per,
-                                 const Paint& paint) {
-  if (!is_led_by_requests(s) || !s.degraded_per_year_s) return {};
-  return row("", paint.bad(fmt::format(
+std::string failed_requests_text(const ServiceEstimates& s, const std::string& period,
+                                 const AnsiStyle& style) {
+  if (!failed_requests_dominate(s) || !s.degraded_per_year_s) return {};
+  return row("", style.bad(fmt::format(
                      "but {} % of the requests fail, most of them in {} {} while it is up",
-                     number(100.0 * failed_share_of(s).value_or(Estimate{}).value),
-                     duration(s.degraded_per_year_s->value), per)));
+                     format_number(100.0 * failed_request_share(s).value_or(Estimate{}).value),
+                     format_duration(s.degraded_per_year_s->value), period)));
 }
 
-/// Members that take turns are busy for a part of the time each: their group stands for them.
-void put_busiest_first(const Topology& topology, FigureEstimate& utilisation) {
-  auto& parts = utilisation.parts;
+/// Sorts components by falling utilisation. An active-standby group gets one entry for its active
+/// member, because each member is busy for only part of the time.
+void sort_by_utilisation(const Topology& topology, MeasureEstimate& utilisation) {
+  auto& components = utilisation.by_component;
   for (const TopologyGroup& group : topology.groups) {
     if (!group.policy->has_roles) continue;
-    const auto is_member = [&](const auto& part) {
-      return std::ranges::any_of(group.members,
-                                 [&](Ref m) { return topology.name_of(m) == part.first; });
+    const auto is_member = [&](const auto& component) {
+      return std::ranges::any_of(
+          group.members, [&](EntityRef m) { return topology.name_of(m) == component.first; });
     };
     double sum = 0.0;
-    for (const auto& part : parts) sum += is_member(part) ? part.second.value : 0.0;
-    const double of_active = sum / group.settings.number_or("active", 1.0);
-    if (!(sum > 0) || of_active > 1.001 * utilisation.estimate.value)
-      continue;  // all of them serve
-    std::erase_if(parts, is_member);
-    parts.emplace_back("the active one of " + group.name,
-                       Estimate{of_active, of_active, of_active});
+    for (const auto& component : components)
+      sum += is_member(component) ? component.second.value : 0.0;
+    const double active_utilisation = sum / group.settings.number_or("active", 1.0);
+    if (!(sum > 0) || active_utilisation > 1.001 * utilisation.estimate.value)
+      continue;  // the group is idle, or its standbys also serve
+    std::erase_if(components, is_member);
+    components.emplace_back("the active one of " + group.name,
+                            Estimate{active_utilisation, active_utilisation, active_utilisation});
   }
-  std::ranges::stable_sort(parts, std::greater<>(),
-                           [](const auto& part) { return part.second.value; });
+  std::ranges::stable_sort(components, std::greater<>(),
+                           [](const auto& component) { return component.second.value; });
 }
 
-std::string looks_text(const Topology& topology, const ServiceEstimates& s, const std::string& per,
-                       const Paint& paint) {
-  std::vector<FigureEstimate> figures = s.figures;
-  const std::vector<std::string> single = single_points_of(s);
-  for (FigureEstimate& figure : figures) {
-    if (figure.measure->key.starts_with("utilisation")) put_busiest_first(topology, figure);
+std::string state_measures_text(const Topology& topology, const ServiceEstimates& s,
+                                const std::string& period, const AnsiStyle& style) {
+  std::vector<MeasureEstimate> measures = s.extra_measures;
+  const std::vector<std::string> spofs = spof_names(s);
+  for (MeasureEstimate& measured : measures) {
+    if (measured.measure->key.starts_with("utilisation")) sort_by_utilisation(topology, measured);
   }
   std::string pauses;
-  for (const std::string& line : pause_phrases(Wording(Language::english), s, kMostBlamedInText))
+  for (const std::string& line : pause_phrases(Localiser(Language::english), s, kMaxCausesShown))
     pauses += row(pauses.empty() ? "pauses" : "", line);
-  if (single.empty()) return pauses + figures_text(figures, per, paint);
-  std::erase_if(figures, [](const FigureEstimate& f) { return f.measure->key == "time_at_risk"; });
-  const std::string more = single.size() > kMostBlamedInText
-                               ? fmt::format(" and {} more", single.size() - kMostBlamedInText)
-                               : "";
+  if (spofs.empty()) return pauses + extra_measures_text(measures, period, style);
+  std::erase_if(measures,
+                [](const MeasureEstimate& f) { return f.measure->key == "time_at_risk"; });
+  const std::string overflow = spofs.size() > kMaxCausesShown
+                                   ? fmt::format(" and {} more", spofs.size() - kMaxCausesShown)
+                                   : "";
   return row("at risk",
-             paint.warm("always; single point of failure: " +
-                        without_domain(joined(first_of(single, kMostBlamedInText), ", ")) + more)) +
-         pauses + figures_text(figures, per, paint);
+             style.warning("always; single point of failure: " +
+                           without_domain_prefix(join(first_n(spofs, kMaxCausesShown), ", ")) +
+                           overflow)) +
+         pauses + extra_measures_text(measures, period, style);
 }
 
-/// Of a service that was down in some run.
-std::string downtime_text(const Report& report, const ServiceEstimates& s, const std::string& per,
-                          const Paint& paint) {
+/// Returns the lines on availability, downtime and outages of a service that had some downtime.
+std::string downtime_text(const RunReport& report, const ServiceEstimates& s,
+                          const std::string& period, const AnsiStyle& style) {
   std::string out;
   const auto as_percent = [&](double a) {
-    return percent(a, 0.5 * (s.availability.high - s.availability.low));
+    return format_percent(a, 0.5 * (s.availability.high - s.availability.low));
   };
   out +=
-      row("availability", paint.bold(as_percent(s.availability.value) + " %") +
-                              paint.within(s.availability, as_percent) + "   " +
-                              paint.bold(nines_text(s.nines.value) + " nines") +
-                              (s.nines.low > kMostNines ? "" : paint.within(s.nines, [](double n) {
-                                return nines_text(n);
+      row("availability", style.bold(as_percent(s.availability.value) + " %") +
+                              style.interval(s.availability, as_percent) + "   " +
+                              style.bold(format_nines(s.nines.value) + " nines") +
+                              (s.nines.low > kMaxNines ? "" : style.interval(s.nines, [](double n) {
+                                return format_nines(n);
                               })));
-  if (is_negligible(s.unavailability.value)) out += row("", paint.warm(kNegligibleWords));
-  out += failed_requests_text(s, per, paint);
-  out += row("downtime", paint.with(s.downtime_per_year_s, duration, per));
-  out += warnings_text(s.seldom, paint);
-  if (std::ranges::count(s.seldom, SeldomSeen::Reason::undersampled, &SeldomSeen::reason) > 0) {
-    out += row("", paint.warm("so the interval is too narrow. " + more_runs(report, s)));
-  } else if (rests_on_few_runs(s)) {
-    out += row("", paint.warm(fmt::format(
+  if (is_negligible(s.unavailability.value)) out += row("", style.warning(kNegligibleNote));
+  out += failed_requests_text(s, period, style);
+  out += row("downtime", style.estimate(s.downtime_per_year_s, format_duration, period));
+  out += warnings_text(s.warnings, style);
+  if (std::ranges::count(s.warnings, SamplingWarning::Reason::undersampled,
+                         &SamplingWarning::reason) > 0) {
+    out += row("", style.warning("so the interval is too narrow. " + more_runs_hint(report, s)));
+  } else if (is_dominated_by_few_runs(s)) {
+    out += row("", style.warning(fmt::format(
                        "only {:.0f} runs make most of the downtime: rarer, longer outages",
-                       std::max(1.0, s.carried_by_runs))));
-    out +=
-        row("", paint.warm("may be missing, and the interval too narrow. " + more_runs(report, s)));
+                       std::max(1.0, s.effective_runs))));
+    out += row("", style.warning("may be missing, and the interval too narrow. " +
+                                 more_runs_hint(report, s)));
   }
   if (has_unlisted_sets(s)) {
-    out += row("", paint.warm(fmt::format(
+    out += row("", style.warning(fmt::format(
                        "{} % of it is by sets of failures that were not foreseen: others",
-                       whole_percent(s.unlisted_share.value))));
-    out += row("", paint.warm("may be missing, and the interval too narrow"));
+                       format_whole_percent(s.unlisted_downtime_share.value))));
+    out += row("", style.warning("may be missing, and the interval too narrow"));
   }
-  out += spread_text(report, s, paint);
-  out += row("outages", paint.with(s.outages_per_year, number, per));
-  if (s.outage_length_s) {
-    out += row("", paint.with(*s.outage_length_s, duration, "long on average"));
-    if (!s.outage_length_quantiles_s) return out;  // no plain run has had one
-    const Quantiles& lengths = *s.outage_length_quantiles_s;
-    out += row(
-        "", quantile_text(std::isinf(lengths.p50.value) ? "half longer than" : "half shorter than",
-                          lengths.p50, paint));
-    out += row("", quantile_text("one in 20 longer than", lengths.p95, paint));
+  out += bad_year_text(report, s, style);
+  out += row("outages", style.estimate(s.outages_per_year, format_number, period));
+  if (s.outage_duration_s) {
+    out += row("", style.estimate(*s.outage_duration_s, format_duration, "long on average"));
+    if (!s.outage_duration_quantiles_s) return out;  // no plain run had an outage
+    const Quantiles& durations = *s.outage_duration_quantiles_s;
+    out += row("", quantile_text(
+                       std::isinf(durations.p50.value) ? "half longer than" : "half shorter than",
+                       durations.p50, style));
+    out += row("", quantile_text("one in 20 longer than", durations.p95, style));
   }
   return out;
 }
 
-std::string load_text(const ServiceEstimates& s, const std::string& per, const Paint& paint) {
-  std::string out = row("requests", probability_text(*s.request_availability, paint) + " served");
+std::string requests_text(const ServiceEstimates& s, const std::string& period,
+                          const AnsiStyle& style) {
+  std::string out = row("requests", probability_text(*s.request_availability, style) + " served");
   if (s.failed_requests_per_year->value > 0) {
-    out += row("failed", rate_text(*s.failed_requests_per_year, per, paint));
+    out += row("failed", format_rate(*s.failed_requests_per_year, period, style));
   }
-  if (s.stale_per_year) out += row("stale reads", rate_text(*s.stale_per_year, per, paint));
+  if (s.stale_reads_per_year)
+    out += row("stale reads", format_rate(*s.stale_reads_per_year, period, style));
   const Estimate& degraded = *s.degraded_per_year_s;
-  out += row("degraded", degraded.value > 0 ? paint.with(degraded, duration, per) : "never seen");
-  add_response(out, s, per, paint);
+  out += row("degraded",
+             degraded.value > 0 ? style.estimate(degraded, format_duration, period) : "never seen");
+  add_response_times(out, s, period, style);
   return out;
 }
 
-std::string service_text(const Report& report, const ServiceEstimates& s, const Paint& paint,
-                         bool named) {
-  const std::string per = report.estimates.per.text();
+std::string service_text(const RunReport& report, const ServiceEstimates& s, const AnsiStyle& style,
+                         bool show_name) {
+  const std::string period = report.estimates.rate_basis.label();
   std::string out;
-  if (named) out += paint.bold(s.name) + "\n";
-  if (report.campaign.questions.until_first_outage) return out + first_outage_text(s, paint);
-  const bool never_down = s.none_seen && std::isinf(s.nines.low);
+  if (show_name) out += style.bold(s.name) + "\n";
+  if (report.campaign.measure_options.until_first_outage) return out + first_outage_text(s, style);
+  const bool never_down = s.no_downtime_seen && std::isinf(s.nines.low);
   if (never_down) {
     out += row(
         "availability",
         "no downtime is possible: nothing that the service needs fails, or repairs take no time");
-  } else if (s.none_seen) {
+  } else if (s.no_downtime_seen) {
     out += row("availability",
-               paint.bold(fmt::format("above {} %",
-                                      percent(s.availability.low, 0.5 * s.unavailability.high))) +
-                   fmt::format("   more than {:.2f} nines", std::min(kMostNines, s.nines.low)));
+               style.bold(fmt::format(
+                   "above {} %", format_percent(s.availability.low, 0.5 * s.unavailability.high))) +
+                   fmt::format("   more than {:.2f} nines", std::min(kMaxNines, s.nines.low)));
     out +=
-        row("", paint.faint("no downtime was seen; the bound assumes that an outage would last"));
-    out += row("", paint.faint(fmt::format("{}, the longest mean repair in the topology",
-                                           duration(report.estimates.assumed_repair_s))));
-    out += row("outages", fmt::format("fewer than {} {}", number(s.outages_per_year.high), per));
+        row("", style.faint("no downtime was seen; the bound assumes that an outage would last"));
+    out += row("", style.faint(fmt::format("{}, the longest mean repair in the topology",
+                                           format_duration(report.estimates.assumed_outage_s))));
+    out += row("outages",
+               fmt::format("fewer than {} {}", format_number(s.outages_per_year.high), period));
   } else {
-    out += downtime_text(report, s, per, paint);
+    out += downtime_text(report, s, period, style);
   }
-  if (s.none_seen) out += warnings_text(s.seldom, paint) + failed_requests_text(s, per, paint);
-  const bool years = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
-  const auto odds = [&](const Estimate& p) {
-    return never_down ? "100 %" : probability_text(p, paint);
+  if (s.no_downtime_seen)
+    out += warnings_text(s.warnings, style) + failed_requests_text(s, period, style);
+  const bool is_yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
+  const auto as_text = [&](const Estimate& p) {
+    return never_down ? "100 %" : probability_text(p, style);
   };
-  out += row("without outage", odds(s.no_outage) + (years ? " of years" : " of runs"));
-  for (const auto& [t_s, available] : s.available_at) {
-    out += row("at " + span(t_s), "available with " + odds(available));
+  out += row("without outage",
+             as_text(s.no_outage_probability) + (is_yearly ? " of years" : " of runs"));
+  for (const auto& [t_s, available] : s.point_availability) {
+    out += row("at " + format_period(t_s), "available with " + as_text(available));
   }
-  if (s.degraded_per_year_s) out += load_text(s, per, paint);
+  if (s.degraded_per_year_s) out += requests_text(s, period, style);
   if (s.lost_sessions_per_year) {
-    out += row("lost sessions", rate_text(*s.lost_sessions_per_year, per, paint));
-    if (s.largest_loss_of_sessions > 0) {
-      out += row("", fmt::format("at most {} at once", number(s.largest_loss_of_sessions)));
+    out += row("lost sessions", format_rate(*s.lost_sessions_per_year, period, style));
+    if (s.max_session_loss > 0) {
+      out += row("", fmt::format("at most {} at once", format_number(s.max_session_loss)));
     }
   }
-  if (const ServiceDataLoss loss = data_loss_of(report.estimates, s);
-      loss.groups.size() > 1 || loss.lacks_write_rate())
-    out += row("data", data_loss_text(Wording(Language::english), report.estimates.per, loss));
-  out += looks_text(report.topology, s, per, paint);
-  const std::size_t width = std::max(
-      {widest_name(s.by_cause), widest_name(s.by_set), widest_name(s.failed_by_cause), kLabel - 2});
-  if (s.by_origin.size() > 1) {
-    add_blame(out, "where the downtime comes from", s.by_origin, width, paint);
+  if (const ServiceDataLoss loss = service_data_loss(report.estimates, s);
+      loss.data_groups.size() > 1 || loss.lacks_write_rate())
+    out += row("data",
+               data_loss_text(Localiser(Language::english), report.estimates.rate_basis, loss));
+  out += state_measures_text(report.topology, s, period, style);
+  const std::size_t width =
+      std::max({max_name_width(s.downtime_by_cause), max_name_width(s.downtime_by_cut_set),
+                max_name_width(s.failed_requests_by_cause), kLabelWidth - 2});
+  if (s.downtime_by_category.size() > 1) {
+    add_causes(out, "where the downtime comes from", s.downtime_by_category, width, style);
   }
-  add_blame(out, "how far people are while it is down", s.by_work, width, paint);
-  add_blame(out, "what took it down", s.by_cause, width, paint);
-  add_blame(out, "what kept it down", s.by_set, width, paint);
-  // Else the same as what took it down.
+  add_causes(out, "how far people are while it is down", s.downtime_by_crew_phase, width, style);
+  add_causes(out, "what took it down", s.downtime_by_cause, width, style);
+  add_causes(out, "what kept it down", s.downtime_by_cut_set, width, style);
   if (s.degraded_per_year_s && s.degraded_per_year_s->value > 0) {
-    add_blame(out, "what failed the requests", s.failed_by_cause, width, paint);
+    add_causes(out, "what failed the requests", s.failed_requests_by_cause, width, style);
   }
   return out;
 }
 
-/// Many services, or parts of services: the worst of them, one line each.
-std::string table_text(const Report& report, std::vector<const ServiceEstimates*> worst,
-                       std::size_t most, const Paint& paint) {
-  std::ranges::stable_sort(worst, [](const auto* a, const auto* b) {
+/// Returns a table of the `max_rows` least available services or request classes.
+std::string services_table_text(const RunReport& report,
+                                std::vector<const ServiceEstimates*> services, std::size_t max_rows,
+                                const AnsiStyle& style) {
+  std::ranges::stable_sort(services, [](const auto* a, const auto* b) {
     return a->unavailability.value > b->unavailability.value;
   });
-  std::size_t widest = 7;
-  const std::size_t shown = std::min(worst.size(), most);
-  for (std::size_t i = 0; i < shown; ++i) widest = std::max(widest, columns(worst[i]->name));
-  std::string out = "\n  " + paint.bold(padded("service", widest)) +
-                    paint.bold("  availability             nines  outages " +
-                               std::string(report.estimates.per.text()) + "\n");
+  std::size_t name_width = 7;
+  const std::size_t shown = std::min(services.size(), max_rows);
+  for (std::size_t i = 0; i < shown; ++i)
+    name_width = std::max(name_width, display_width(services[i]->name));
+  std::string out = "\n  " + style.bold(pad_right("service", name_width)) +
+                    style.bold("  availability             nines  outages " +
+                               std::string(report.estimates.rate_basis.label()) + "\n");
   for (std::size_t i = 0; i < shown; ++i) {
-    const ServiceEstimates& s = *worst[i];
-    const std::string available = (s.none_seen ? "above " : "") +
-                                  percent(s.none_seen ? s.availability.low : s.availability.value,
-                                          0.5 * (s.availability.high - s.availability.low)) +
-                                  " %";
-    out +=
-        fmt::format("  {}  {} {}  {}\n", padded(s.name, widest), padded(available, 22),
-                    fmt::format("{}{:5.2f}", s.none_seen || s.nines.value > kMostNines ? ">" : " ",
-                                std::min(kMostNines, s.none_seen ? s.nines.low : s.nines.value)),
-                    number(s.outages_per_year.value));
+    const ServiceEstimates& s = *services[i];
+    const std::string available =
+        (s.no_downtime_seen ? "above " : "") +
+        format_percent(s.no_downtime_seen ? s.availability.low : s.availability.value,
+                       0.5 * (s.availability.high - s.availability.low)) +
+        " %";
+    out += fmt::format(
+        "  {}  {} {}  {}\n", pad_right(s.name, name_width), pad_right(available, 22),
+        fmt::format("{}{:5.2f}", s.no_downtime_seen || s.nines.value > kMaxNines ? ">" : " ",
+                    std::min(kMaxNines, s.no_downtime_seen ? s.nines.low : s.nines.value)),
+        format_number(s.outages_per_year.value));
   }
-  return out + paint.more(worst.size(), shown, "; --json has them all");
+  return out + style.omitted_line(services.size(), shown, "; --json has them all");
 }
 
-/// Money a year, or a run, as a sum.
-std::string costs_text(const CostEstimates& costs, const std::string& per, const Paint& paint) {
-  const auto line = [&](const char* label, const Estimate& e, const std::string& more) {
-    return row(label, paint.with(e, money, costs.currency) + more);
+std::string costs_text(const CostEstimates& costs, const std::string& period,
+                       const AnsiStyle& style) {
+  const auto line = [&](const char* label, const Estimate& e, const std::string& suffix) {
+    return row(label, style.estimate(e, format_money, costs.currency) + suffix);
   };
-  std::string out = "\n" + paint.bold("Cost " + per) + "\n";
-  out += line("in all", costs.all, "");
-  out +=
-      row("bought", fmt::format("{} {}, over its lifetime", money(costs.capital), costs.currency));
-  out += row("running", fmt::format("{} {}", money(costs.running), costs.currency));
-  if (costs.repair_visits.high > 0) {
+  std::string out = "\n" + style.bold("Cost " + period) + "\n";
+  out += line("in all", costs.total, "");
+  out += row("bought",
+             fmt::format("{} {}, over its lifetime", format_money(costs.capital), costs.currency));
+  out += row("running", fmt::format("{} {}", format_money(costs.running), costs.currency));
+  if (costs.repair_visits_per_year.high > 0) {
     out += line("repairs", costs.repairs,
-                fmt::format(", {} of them", number(costs.repair_visits.value)));
+                fmt::format(", {} of them", format_number(costs.repair_visits_per_year.value)));
   }
   if (costs.downtime.high > 0) out += line("downtime", costs.downtime, "");
   if (costs.lost_writes.high > 0) out += line("lost writes", costs.lost_writes, "");
   return out;
 }
 
-/// Both spreads: by chance within the runs, and by what nobody knows of the inputs.
-std::string doubt_text(const Report& report, const Paint& paint) {
-  const InputDoubt& doubt = *report.doubt;
-  const Per& per = report.estimates.per;
-  const std::string downtime = std::string("downtime ") + per.text();
-  std::string out = "\n" + paint.bold("Doubt about inputs") +
-                    paint.faint(fmt::format("  {} drawn {} times, {} runs each",
-                                            counted(report.topology.doubts.size(), "input"),
-                                            doubt.samples, grouped(doubt.runs_each))) +
+/// Returns the section that compares input uncertainty with the sampling error of the downtime.
+std::string uncertainty_text(const RunReport& report, const AnsiStyle& style) {
+  const InputUncertainty& uncertainty = *report.uncertainty;
+  const RateBasis& basis = report.estimates.rate_basis;
+  const std::string downtime = std::string("downtime ") + basis.label();
+  std::string out = "\n" + style.bold("Doubt about inputs") +
+                    style.faint(fmt::format(
+                        "  {} drawn {} times, {} runs each",
+                        format_count(report.topology.input_ranges.size(), "input"),
+                        uncertainty.sample_count, format_integer(uncertainty.runs_per_sample))) +
                     "\n";
-  for (const ServiceDoubt& service : doubt.services) {
-    const DoubtSpread& u = service.unavailability;
-    const auto time = [&](double share) { return duration(share * per.years() * kYear_s); };
-    const std::string name = doubt.services.size() > 1 ? service.service + ": " : "";
+  for (const ServiceUncertainty& service : uncertainty.services) {
+    const MeasureUncertainty& u = service.unavailability;
+    const auto downtime_of = [&](double share) {
+      return format_duration(share * basis.period_years() * kYear_s);
+    };
+    const std::string name = uncertainty.services.size() > 1 ? service.service + ": " : "";
     if (!(u.mean > 0)) {
       out += row(downtime, name + "none in any draw: too few runs for a spread");
       continue;
     }
-    out += row(downtime,
-               fmt::format("{}{} on average, give or take {}; nine in ten between {} and {}", name,
-                           time(u.mean), time(u.mean_error), time(u.p05), time(u.p95)));
-    out += row("by the inputs", fmt::format("standard deviation {}", time(u.input_sd)));
     out +=
-        row("by chance", fmt::format("standard deviation {} within a draw", time(u.simulation_sd)));
+        row(downtime, fmt::format("{}{} on average, give or take {}; nine in ten between {} and {}",
+                                  name, downtime_of(u.mean), downtime_of(u.standard_error),
+                                  downtime_of(u.p05), downtime_of(u.p95)));
+    out += row("by the inputs", fmt::format("standard deviation {}", downtime_of(u.input_sd)));
+    out += row("by chance",
+               fmt::format("standard deviation {} within a draw", downtime_of(u.simulation_sd)));
   }
   return out;
 }
 
-std::string exact_text(const Report& report, const Paint& paint) {
-  const bool ahead = report.exact->services.front().horizon.has_value();
-  std::string out =
-      paint.heading("beside the exact answer",
-                    fmt::format("  a Markov chain of {} states{}", grouped(report.exact->states),
-                                ahead ? "" : ", in the long run"));
+std::string exact_check_text(const RunReport& report, const AnsiStyle& style) {
+  const bool has_horizon = report.exact->services.front().horizon.has_value();
+  std::string out = style.heading(
+      "beside the exact answer",
+      fmt::format("  a Markov chain of {} states{}", format_integer(report.exact->state_count),
+                  has_horizon ? "" : ", in the long run"));
   for (std::size_t s = 0; s < report.exact->services.size(); ++s) {
     if (report.exact->services.size() > 1) out += "  " + report.exact->services[s].name + "\n";
-    for (const Checked& check : checked(report, s)) {
+    for (const ExactCheck& check : compare_with_exact(report, s)) {
       std::string name = check.measure;
       std::ranges::replace(name, '_', ' ');
       out += fmt::format(
-          "  {}  {:>11.5g}  {}  exact {:>11.5g}  {}\n", padded(name, 24), check.estimate.value,
-          padded(fmt::format("({:.5g} … {:.5g})", check.estimate.low, check.estimate.high), 26),
-          check.exact, check.inside() ? paint.good("inside") : paint.bad("outside"));
+          "  {}  {:>11.5g}  {}  exact {:>11.5g}  {}\n", pad_right(name, 24), check.estimate.value,
+          pad_right(fmt::format("({:.5g} … {:.5g})", check.estimate.low, check.estimate.high), 26),
+          check.exact_value, check.is_in_interval() ? style.good("inside") : style.bad("outside"));
     }
   }
   return out;
 }
 
-std::string head_text(const Report& report, const Paint& paint, double seconds) {
+std::string header_text(const RunReport& report, const AnsiStyle& style, double elapsed_s) {
   const Campaign& campaign = report.campaign;
-  const StoppedBy stopped_by = report.outcome.stopped_by;
-  const std::string runs = counted(report.outcome.summary.runs, "run");
+  const StopReason stop_reason = report.outcome.stop_reason;
+  const std::string runs = format_count(report.outcome.summary.runs, "run");
   const auto& branches = report.outcome.branches;
-  const std::string besides =
-      branches ? fmt::format(" and {} of rare-event sampling", grouped(branches->runs)) : "";
-  const std::string head =
-      campaign.questions.until_first_outage
+  const std::string branch_note =
+      branches ? fmt::format(" and {} of rare-event sampling", format_integer(branches->runs)) : "";
+  const std::string runs_text =
+      campaign.measure_options.until_first_outage
           ? fmt::format("{} until the first outage, seed {}", runs, campaign.seed)
-          : fmt::format("{} of {}{}, seed {}", runs, span(campaign.horizon_s), besides,
+          : fmt::format("{} of {}{}, seed {}", runs, format_period(campaign.horizon_s), branch_note,
                         campaign.seed);
-  std::string out = fmt::format("{}   {}   {}\n", paint.bold(report.topology.name), head,
-                                paint.faint(fmt::format("{:.1f} s", seconds)));
-  if (!report.topology.title.empty()) out += paint.faint(report.topology.title) + "\n";
-  if (stopped_by == StoppedBy::interrupt) {
-    out += paint.bad("interrupted: partial result") + "\n";
-  } else if (stopped_by == StoppedBy::time) {
-    out += paint.warm("stopped by --time-limit") + "\n";
-  } else if (stopped_by == StoppedBy::precision && campaign.precision) {
-    out += paint.faint("stopped by --precision") + "\n";
+  std::string out = fmt::format("{}   {}   {}\n", style.bold(report.topology.name), runs_text,
+                                style.faint(fmt::format("{:.1f} s", elapsed_s)));
+  if (!report.topology.title.empty()) out += style.faint(report.topology.title) + "\n";
+  if (stop_reason == StopReason::interrupt) {
+    out += style.bad("interrupted: partial result") + "\n";
+  } else if (stop_reason == StopReason::time_limit) {
+    out += style.warning("stopped by --time-limit") + "\n";
+  } else if (stop_reason == StopReason::precision && campaign.precision) {
+    out += style.faint("stopped by --precision") + "\n";
   }
-  if (campaign.precision && stopped_by != StoppedBy::precision) {
-    out += paint.warm("--precision was not reached") + "\n";
+  if (campaign.precision && stop_reason != StopReason::precision) {
+    out += style.warning("--precision was not reached") + "\n";
   }
-  if (report.memoryless) out += paint.warm("all times exponential, with the same means\n");
+  if (report.is_memoryless) out += style.warning("all times exponential, with the same means\n");
   if (!campaign.steady_state) return out;
   const WarmUp& warm_up = report.outcome.warm_up;
   return out +
-         paint.faint(warm_up.exact
+         style.faint(warm_up.starts_in_equilibrium
                          ? std::string("steady state: all components start in equilibrium\n")
                          : fmt::format("steady state: the first {} of every run dropped{}\n",
-                                       duration(warm_up.length_s),
-                                       warm_up.found
+                                       format_duration(warm_up.length_s),
+                                       warm_up.transient_end_found
                                            ? ""
                                            : ", though the end of the transient was not found"));
 }
 
-std::string objective_text(const Report& report, const ObjectiveEstimate& o, const Paint& paint) {
+std::string objective_text(const RunReport& report, const ObjectiveEstimate& o,
+                           const AnsiStyle& style) {
   const std::string target =
-      o.name == "experiments"    ? "experiments with " + o.of
+      o.name == "experiments"    ? "experiments with " + o.subject
       : o.name == "requests"     ? fmt::format("{:.10g} % of the requests served", o.target * 100.0)
       : o.name == "availability" ? fmt::format("availability {:.10g} %", o.target * 100.0)
-      : o.name == "rto_s"        ? fmt::format("no outage above {}", duration(o.target))
-      : o.name == "rpo_s"        ? fmt::format("recovery point of at most {}", duration(o.target))
-      : o.target == 0            ? std::string("no acknowledged write lost")
-                                 : fmt::format("no loss above {} writes", number(o.target));
-  const bool in_hours = o.name == "availability" && report.campaign.questions.hours;
-  const ObjectiveStatus status = status_of(o, report.gate);
-  const std::string met = "met in " + probability_text(o.met, paint) + " of runs";
-  std::string told =
-      status == ObjectiveStatus::missed ? paint.bad("missed") + ": " + met : paint.good(met);
+      : o.name == "rto_s"        ? fmt::format("no outage above {}", format_duration(o.target))
+      : o.name == "rpo_s" ? fmt::format("recovery point of at most {}", format_duration(o.target))
+      : o.target == 0     ? std::string("no acknowledged write lost")
+                          : fmt::format("no loss above {} writes", format_number(o.target));
+  const bool in_hours = o.name == "availability" && report.campaign.measure_options.service_hours;
+  const ObjectiveStatus status = objective_status(o, report.required_share);
+  const std::string met = "met in " + probability_text(o.met_probability, style) + " of runs";
+  std::string text =
+      status == ObjectiveStatus::missed ? style.bad("missed") + ": " + met : style.good(met);
   if (status == ObjectiveStatus::missed_by_requests) {
-    told = paint.bad("missed, counting failed requests") + " (see serves_at_least); by time " + met;
-  } else if (o.met_on_average) {
-    told = *o.met_on_average ? told + ", " + paint.good("met on average")
+    text = style.bad("missed, counting failed requests") + " (see serves_at_least); by time " + met;
+  } else if (o.is_met_on_average) {
+    text = *o.is_met_on_average ? text + ", " + style.good("met on average")
            : status == ObjectiveStatus::missed
-               ? told + ", " + paint.bad("missed on average")
-               : paint.bad("missed on average") + ", though " + told;
+               ? text + ", " + style.bad("missed on average")
+               : style.bad("missed on average") + ", though " + text;
   } else if (is_recovery_objective(o.name)) {
-    told += ", violated in " +
-            (o.met.value < 1.0 ? number(100.0 * (1.0 - o.met.value))
-                               : "less than " + number(100.0 * (1.0 - o.met.low))) +
+    text += ", violated in " +
+            (o.met_probability.value < 1.0
+                 ? format_number(100.0 * (1.0 - o.met_probability.value))
+                 : "less than " + format_number(100.0 * (1.0 - o.met_probability.low))) +
             " %";
   }
-  const std::string whose = o.of.empty() || o.name == "experiments" ? "" : o.of + ": ";
-  return row("objective", whose + target + (in_hours ? " in service hours: " : ": ") + told);
+  const std::string prefix = o.subject.empty() || o.name == "experiments" ? "" : o.subject + ": ";
+  return row("objective", prefix + target + (in_hours ? " in service hours: " : ": ") + text);
 }
 
 }  // namespace
 
-std::string report_text(const Report& yearly, const Paint& paint, double seconds) {
-  const Per& told = yearly.estimates.per;
-  const Estimates estimates = of_years(yearly.estimates, told.years());
-  const Report report{yearly.topology,   yearly.campaign, yearly.outcome, estimates,
-                      yearly.memoryless, yearly.exact,    yearly.doubt,   yearly.gate};
-  const std::string per = told.text();
+std::string report_text(const RunReport& unscaled, const AnsiStyle& style, double elapsed_s) {
+  const RateBasis& basis = unscaled.estimates.rate_basis;
+  const Estimates estimates = scale_to_period(unscaled.estimates, basis.period_years());
+  const RunReport report{
+      unscaled.topology,      unscaled.campaign, unscaled.outcome,     estimates,
+      unscaled.is_memoryless, unscaled.exact,    unscaled.uncertainty, unscaled.required_share};
+  const std::string period = basis.label();
   const RunsSummary& summary = report.outcome.summary;
-  std::string out = head_text(report, paint, seconds);
+  std::string out = header_text(report, style, elapsed_s);
   if (summary.runs == 0) return out + "no run was finished\n";
   const std::vector<ServiceEstimates>& services = report.estimates.services;
-  const auto is_whole = [](const ServiceEstimates& s) { return !s.part_of; };
-  const bool few = services.size() <= kMostServicesInFull;
-  const bool few_whole =
-      static_cast<std::size_t>(std::ranges::count_if(services, is_whole)) <= kMostServicesInFull;
+  const auto is_top_level = [](const ServiceEstimates& s) { return !s.parent; };
+  const bool few_services = services.size() <= kMaxDetailedServices;
+  const bool few_top_level = static_cast<std::size_t>(std::ranges::count_if(
+                                 services, is_top_level)) <= kMaxDetailedServices;
   std::vector<const ServiceEstimates*> in_table;
-  const bool until_first = report.campaign.questions.until_first_outage;
+  const bool until_first_outage = report.campaign.measure_options.until_first_outage;
   for (const ServiceEstimates& s : services) {
-    if (until_first && s.part_of) continue;  // runs end with the first outage of a whole
-    if (few || until_first || (few_whole && is_whole(s))) {
-      out += "\n" + service_text(report, s, paint, services.size() > 1);
+    if (until_first_outage && s.parent) continue;  // runs end at the first top-level outage
+    if (few_services || until_first_outage || (few_top_level && is_top_level(s))) {
+      out += "\n" + service_text(report, s, style, services.size() > 1);
     } else {
       in_table.push_back(&s);
     }
   }
   if (!in_table.empty()) {
-    out += table_text(report, std::move(in_table),
-                      few_whole ? kMostPartsInText : kMostServicesInTable, paint);
+    out += services_table_text(report, std::move(in_table),
+                               few_top_level ? kMaxClassesInTable : kMaxServicesInTable, style);
   }
   const std::vector<GroupEstimates>& groups = report.estimates.groups;
-  for (const auto& group : first_of(groups, kMostGroupsInFull))
-    out += group_text(report.topology, group, per, paint);
-  if (groups.size() > kMostGroupsInFull) {
-    out += paint.faint(fmt::format("\n  and the failovers of {} more groups; --json has them all\n",
-                                   groups.size() - kMostGroupsInFull));
+  for (const auto& group : first_n(groups, kMaxDetailedGroups))
+    out += group_text(report.topology, group, period, style);
+  if (groups.size() > kMaxDetailedGroups) {
+    out += style.faint(fmt::format("\n  and the failovers of {} more groups; --json has them all\n",
+                                   groups.size() - kMaxDetailedGroups));
   }
-  if (const std::string assumed = assumed_placement(Wording(Language::english), report.topology);
+  if (const std::string assumed =
+          assumed_placement_text(Localiser(Language::english), report.topology);
       !assumed.empty())
-    out += "\n" + row("assumed", paint.warm(assumed));
-  if (report.estimates.costs) out += costs_text(*report.estimates.costs, per, paint);
-  if (report.doubt != nullptr) out += doubt_text(report, paint);
-  if (report.exact != nullptr) out += exact_text(report, paint);
+    out += "\n" + row("assumed", style.warning(assumed));
+  if (report.estimates.costs) out += costs_text(*report.estimates.costs, period, style);
+  if (report.uncertainty != nullptr) out += uncertainty_text(report, style);
+  if (report.exact != nullptr) out += exact_check_text(report, style);
   if (!report.estimates.objectives.empty()) out += "\n";
   const std::vector<ObjectiveEstimate>& objectives = report.estimates.objectives;
-  for (const ObjectiveEstimate& o : first_of(objectives, kMostServicesInTable))
-    out += objective_text(report, o, paint);
-  out += paint.more(objectives.size(), kMostServicesInTable, "; --json has them all");
+  for (const ObjectiveEstimate& o : first_n(objectives, kMaxServicesInTable))
+    out += objective_text(report, o, style);
+  out += style.omitted_line(objectives.size(), kMaxServicesInTable, "; --json has them all");
   out += "\n" +
-         paint.faint(fmt::format("{:.10g} % intervals; {}", report.campaign.confidence * 100.0,
-                                 report.doubt != nullptr
+         style.faint(fmt::format("{:.10g} % intervals; {}", report.campaign.confidence * 100.0,
+                                 report.uncertainty != nullptr
                                      ? "of the simulation error; doubt about inputs is separate"
                                      : "simulation error only")) +
          "\n";
   return out;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,4 +1,4 @@
-// What a study says: as a table for people, as JSON and CSV for programs.
+// Formats the results of studies and comparisons as text tables, JSON and CSV.
 #pragma once
 
 #include <algorithm>
@@ -7,99 +7,102 @@
 
 #include "studies/estimate/rows.hpp"
 #include "studies/report/text.hpp"
-#include "studies/study/answer.hpp"
+#include "studies/study/study_estimates.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-inline constexpr const char* kTooNarrowWords =
+inline constexpr const char* kNarrowIntervalNote =
     "! Rare, long outages may be missing in the runs, so that the interval is too narrow. More "
     "runs show them.";
 
-/// Equal studies give equal bytes, however and in how many pieces they were run.
-std::string study_json(const LoadedStudy& loaded, const StudyAnswer& answer);
-/// `table`: with the levels as numbers besides, and the columns that all commands share.
-std::string study_csv(const LoadedStudy& loaded, const StudyAnswer& answer, bool table);
-/// The designs side by side; of studies that go one at a time, what each factor does.
-std::string study_text(const LoadedStudy& loaded, const StudyAnswer& answer, const Paint& paint);
+/// Returns reproducible JSON, which does not depend on how the study was split up or resumed.
+std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates);
+/// Returns CSV. `dataframe_csv` selects the standard columns, and adds the levels in SI units.
+std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                      bool dataframe_csv);
+/// Returns a table of the designs and, for a one-at-a-time sweep, the effect of each factor.
+std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                       const AnsiStyle& style);
 
-/// A design that was to be compared, and does not work.
-struct NotCompared {
-  std::size_t place = 0;  ///< among all designs
+/// A design that was left out of a comparison because it is invalid.
+struct SkippedDesign {
+  std::size_t index = 0;  ///< position among all designs, valid or not
   std::string name;
-  std::string problem;
+  std::string reason;
 };
-/// The designs of a comparison side by side, and their differences from the first that works.
-std::string comparison_text(const Comparison& comparison, const std::vector<NotCompared>& others,
-                            const Campaign& campaign, const Paint& paint);
-/// `stopped_by`, "time" or "interrupt", is written if the comparison was cut short.
-std::string comparison_json(const Comparison& comparison, const std::vector<NotCompared>& others,
+/// Returns a table of the designs, and a table of their differences from the first valid design.
+std::string comparison_text(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
+                            const Campaign& campaign, const AnsiStyle& style);
+/// Returns JSON. `stopped_by` ("time" or "interrupt") is included only if the result is partial.
+std::string comparison_json(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
                             const Campaign& campaign, const std::string& stopped_by);
-std::string comparison_csv(const Comparison& comparison, bool table);
+std::string comparison_csv(const Comparison& comparison, bool dataframe_csv);
 
-/// A measure as people say it: "downtime a year" of "downtime_per_year_s".
-std::string said_of(std::string measure);
-/// A value as its measure has it, "99.98 %" or "3 min"; with as many digits as half an interval
-/// leaves it.
-std::string amount_of(const std::string& measure, double value, double half);
+/// Turns a measure key into plain words: "downtime_per_year_s" becomes "downtime a year".
+std::string format_measure_name(std::string measure);
+/// Formats a value in the unit of `measure`: "99.98 %" or "3 min". `half_width`, half the width of
+/// the confidence interval, sets the decimals of a percentage.
+std::string format_measure_value(const std::string& measure, double value, double half_width);
 
-/// How people are told differences: in words, by the year or by the run.
-class Telling {
+/// Formats the differences between designs as text, scaled to a year or to a run.
+class DifferenceFormatter {
  public:
-  explicit Telling(const Per& per) : per_(per) {}
+  explicit DifferenceFormatter(const RateBasis& basis) : basis_(basis) {}
 
-  std::string amount(Compared measure, double value) const {
-    const double told = std::fabs(value) * per_.years();
-    return measure == Compared::unavailability ? duration(told * kYear_s) : number(told);
+  std::string magnitude(ComparedMeasure measure, double value) const {
+    const double scaled = std::fabs(value) * basis_.period_years();
+    return measure == ComparedMeasure::unavailability ? format_duration(scaled * kYear_s)
+                                                      : format_number(scaled);
   }
-  std::string with_sign(Compared measure, double value) const {
-    return (value < 0 ? "−" : "+") + amount(measure, value);
+  std::string signed_value(ComparedMeasure measure, double value) const {
+    return (value < 0 ? "−" : "+") + magnitude(measure, value);
   }
-  std::string interval(Compared measure, const Estimate& e) const {
-    const auto side = [&](double bound) {
-      return std::isfinite(bound) ? with_sign(measure, bound) : std::string("no bound");
+  std::string interval(ComparedMeasure measure, const Estimate& e) const {
+    const auto format_limit = [&](double bound) {
+      return std::isfinite(bound) ? signed_value(measure, bound) : std::string("no bound");
     };
-    return side(e.low) + " … " + side(e.high);
+    return format_limit(e.low) + " … " + format_limit(e.high);
   }
-  std::string name(Compared measure) const {
-    const std::string what = measure == Compared::unavailability ? "downtime" : name_of(measure);
-    std::string words = what.substr(0, what.find("_per_year"));
-    std::ranges::replace(words, '_', ' ');
-    return words + " " + per_.text();
+  std::string measure_name(ComparedMeasure measure) const {
+    const std::string key =
+        measure == ComparedMeasure::unavailability ? "downtime" : name_of(measure);
+    std::string label = key.substr(0, key.find("_per_year"));
+    std::ranges::replace(label, '_', ' ');
+    return label + " " + basis_.label();
   }
 
  private:
-  Per per_;
+  RateBasis basis_;
 };
 
-/// A table with a row of heads; the first column is at the left, the others at the right. As wide
-/// as it needs to be.
-class Table {
+/// A plain-text table with a header row. Each column is as wide as its widest cell.
+class TextTable {
  public:
-  explicit Table(std::vector<std::string> heads) : rows_{std::move(heads)} {}
-  void add(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
-  /// `left`: how many columns at the start are texts. One without a heading at the end is, too.
-  std::string text(const Paint& paint, std::size_t left = 1) const;
+  explicit TextTable(std::vector<std::string> headers) : rows_{std::move(headers)} {}
+  void add_row(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
+  /// Left-aligns the first `text_columns` columns, and the last if untitled; right-aligns the rest.
+  std::string render(const AnsiStyle& style, std::size_t text_columns = 1) const;
 
  private:
   std::vector<std::vector<std::string>> rows_;
 };
 
-/// Which columns designs have besides those of downtime.
-struct Columns {
-  bool losses = false;
-  std::string currency;  ///< empty: nothing has a price
+/// The columns that a table of designs needs in addition to those on downtime.
+struct OptionalColumns {
+  bool has_lost_writes = false;
+  std::string currency;  ///< empty: no cost column
 };
-Columns columns_of(const auto& designs) {
-  Columns columns;
+OptionalColumns optional_columns(const auto& designs) {
+  OptionalColumns columns;
   for (const auto& design : designs) {
-    columns.losses = columns.losses || lost_writes_of(design.estimates);
+    columns.has_lost_writes = columns.has_lost_writes || total_lost_writes(design.estimates);
     if (design.estimates.costs) columns.currency = design.estimates.costs->currency;
   }
   return columns;
 }
-/// "significantly less", "may be chance".
-const char* meaning_of(const Difference& difference);
-/// The number of a design, then its level of each factor.
+/// Returns whether a difference is significant, in words: "significantly less", "may be chance".
+const char* significance_text(const DesignDifference& difference);
+/// Returns a row with the design's 1-based number and its level of each factor.
 Row design_row(const Study& study, std::size_t design);
 
-}  // namespace nines::cli
+}  // namespace nines::report

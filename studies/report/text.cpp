@@ -11,12 +11,28 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/utf8.hpp"
 #include "models/declarations/units.hpp"
 #include "studies/estimate/estimates.hpp"
 
-namespace nines::cli {
+namespace nines::report {
+namespace {
 
-Paint::Paint(const Look& look) : on_(wants_color(look.color, STDOUT_FILENO)) {}
+std::string without_ansi_escapes(const std::string& text) {
+  std::string out;
+  bool in_escape = false;
+  for (const char c : text) {
+    if (c == '\x1b') in_escape = true;
+    if (!in_escape) out += c;
+    if (in_escape && c == 'm') in_escape = false;
+  }
+  return out;
+}
+
+}  // namespace
+
+AnsiStyle::AnsiStyle(const OutputOptions& options)
+    : enabled_(wants_color(options.color, STDOUT_FILENO)) {}
 
 bool wants_color(ColorChoice choice, int file_descriptor) {
   if (choice != ColorChoice::automatic) return choice == ColorChoice::always;
@@ -27,27 +43,30 @@ bool wants_color(ColorChoice choice, int file_descriptor) {
   return isatty(file_descriptor) != 0;
 }
 
-std::string counted(std::uint64_t number, const std::string& noun) {
-  return grouped(number) + " " + noun + (number == 1 ? "" : "s");
+std::string format_count(std::uint64_t count, const std::string& noun) {
+  return format_integer(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
-std::string number(double value) {
+std::string format_number(double value) {
   if (std::isinf(value)) return "∞";
-  const double size = std::fabs(value);
-  if (size == 0) return "0";
-  if (size >= 99.95 && size < 1e15) return grouped(static_cast<std::uint64_t>(std::llround(size)));
-  return size >= 1e15 ? ">999,999,999,999,999" : without_exponent(value, 3);
+  const double magnitude = std::fabs(value);
+  if (magnitude == 0) return "0";
+  if (magnitude >= 99.95 && magnitude < 1e15)
+    return format_integer(static_cast<std::uint64_t>(std::llround(magnitude)));
+  return magnitude >= 1e15 ? ">999,999,999,999,999" : format_decimal(value, 3);
 }
 
-std::string nines_text(double nines, int decimals) {
-  return nines > kMostNines ? ">9" : fmt::format("{:.{}f}", nines > 0 ? nines : 0.0, decimals);
+std::string format_nines(double nines, int decimals) {
+  return nines > kMaxNines ? ">9" : fmt::format("{:.{}f}", nines > 0 ? nines : 0.0, decimals);
 }
 
-std::string without_exponent(double value, int digits) {
-  const double size = std::fabs(value);
-  if (size == 0 || !std::isfinite(size)) return fmt::format("{}", size == 0 ? 0.0 : value);
-  if (size < 1e-9) return "<0.000000001";
-  const int decimals = std::max(0, digits - 1 - static_cast<int>(std::floor(std::log10(size))));
+std::string format_decimal(double value, int digits) {
+  const double magnitude = std::fabs(value);
+  if (magnitude == 0 || !std::isfinite(magnitude))
+    return fmt::format("{}", magnitude == 0 ? 0.0 : value);
+  if (magnitude < 1e-9) return "<0.000000001";
+  const int decimals =
+      std::max(0, digits - 1 - static_cast<int>(std::floor(std::log10(magnitude))));
   std::string text = fmt::format("{:.{}f}", value, decimals);
   if (text.find('.') != std::string::npos) {
     while (text.back() == '0') text.pop_back();
@@ -56,7 +75,7 @@ std::string without_exponent(double value, int digits) {
   return text;
 }
 
-std::string without_domain(std::string name) {
+std::string without_domain_prefix(std::string name) {
   constexpr std::string_view kPrefix = "domain:";
   for (std::size_t at = 0; (at = name.find(kPrefix, at)) != std::string::npos;) {
     name.erase(at, kPrefix.size());
@@ -64,66 +83,74 @@ std::string without_domain(std::string name) {
   return name;
 }
 
-std::string blamed_name(std::vector<std::string> names) {
+std::string format_cause(std::vector<std::string> names) {
   const auto reason_of = [](const std::string& name) {
     const std::size_t colon = name.find(": ");
     return colon == std::string::npos ? std::string() : name.substr(colon);
   };
   const std::string reason = names.empty() ? "" : reason_of(names.front());
-  const bool shared =
+  const bool is_shared =
       names.size() > 1 && !reason.empty() &&
       std::ranges::all_of(names, [&](const auto& name) { return reason_of(name) == reason; });
-  // A reason stands behind its own: those without one come last.
+  // Put names with a reason first, so that the reason is not read as applying to the others.
   std::stable_partition(names.begin(), names.end(),
                         [&](const auto& name) { return !reason_of(name).empty(); });
-  std::string all = joined(names, " + ", [&](const std::string& name) {
-    return shared ? name.substr(0, name.size() - reason.size()) : name;
+  std::string joined = join(names, " + ", [&](const std::string& name) {
+    return is_shared ? name.substr(0, name.size() - reason.size()) : name;
   });
-  if (shared) all += reason;
-  std::ranges::replace(all, '/', ' ');
-  return without_domain(all);
+  if (is_shared) joined += reason;
+  std::ranges::replace(joined, '/', ' ');
+  return without_domain_prefix(joined);
 }
 
-std::string duration(double seconds) {
+std::string format_duration(double seconds) {
   if (std::isinf(seconds)) return "∞";
   if (seconds == 0) return "0 s";
   if (seconds < 1e-9) return "<0.001 µs";
   if (seconds > 1e9 * kYear_s) return ">1,000,000,000 y";
-  if (seconds < 999.5e-6) return number(seconds * 1e6) + " µs";
-  if (seconds < 0.9995) return number(seconds * 1e3) + " ms";
+  if (seconds < 999.5e-6) return format_number(seconds * 1e6) + " µs";
+  if (seconds < 0.9995) return format_number(seconds * 1e3) + " ms";
   if (seconds < 59.5) return fmt::format("{:.{}f} s", seconds, seconds < 9.95 ? 1 : 0);
-  struct Step {
-    double size;
-    const char* large;
-    double part;
-    const char* small;
+  struct UnitPair {
+    double major_s;
+    const char* major_name;
+    double minor_s;
+    const char* minor_name;
   };
-  constexpr std::array<Step, 4> kSteps{Step{60, "min", 1, "s"}, Step{3600, "h", 60, "min"},
-                                       Step{86400, "d", 3600, "h"}, Step{kYear_s, "y", 86400, "d"}};
+  constexpr std::array<UnitPair, 4> kUnitPairs{
+      UnitPair{60, "min", 1, "s"}, UnitPair{3600, "h", 60, "min"}, UnitPair{86400, "d", 3600, "h"},
+      UnitPair{kYear_s, "y", 86400, "d"}};
   std::size_t i = 0;
-  while (i + 1 < kSteps.size() && seconds >= kSteps[i + 1].size - 0.5 * kSteps[i].part) ++i;
-  const Step& step = kSteps[i];
-  const auto parts = static_cast<std::uint64_t>(std::llround(seconds / step.part));
-  const auto per = static_cast<std::uint64_t>(std::llround(step.size / step.part));
-  if (parts / per >= 100) return fmt::format("{} {}", grouped(parts / per), step.large);
-  if (parts % per == 0) return fmt::format("{} {}", parts / per, step.large);
-  return fmt::format("{} {} {} {}", parts / per, step.large, parts % per, step.small);
+  while (i + 1 < kUnitPairs.size() &&
+         seconds >= kUnitPairs[i + 1].major_s - 0.5 * kUnitPairs[i].minor_s)
+    ++i;
+  const UnitPair& units = kUnitPairs[i];
+  const auto minor_count = static_cast<std::uint64_t>(std::llround(seconds / units.minor_s));
+  const auto minor_per_major =
+      static_cast<std::uint64_t>(std::llround(units.major_s / units.minor_s));
+  if (minor_count / minor_per_major >= 100)
+    return fmt::format("{} {}", format_integer(minor_count / minor_per_major), units.major_name);
+  if (minor_count % minor_per_major == 0)
+    return fmt::format("{} {}", minor_count / minor_per_major, units.major_name);
+  return fmt::format("{} {} {} {}", minor_count / minor_per_major, units.major_name,
+                     minor_count % minor_per_major, units.minor_name);
 }
 
-std::string span(double seconds) {
-  const auto whole = [&](double unit, const char* one, const char* many) -> std::string {
+std::string format_period(double seconds) {
+  const auto in_whole_units = [&](double unit, const char* singular,
+                                  const char* plural) -> std::string {
     const double count = seconds / unit;
     if (count < 1 || std::fabs(count - std::round(count)) > 1e-9) return {};
     const auto n = static_cast<std::uint64_t>(std::llround(count));
-    return fmt::format("{} {}", grouped(n), n == 1 ? one : many);
+    return fmt::format("{} {}", format_integer(n), n == 1 ? singular : plural);
   };
-  if (auto text = whole(kYear_s, "year", "years"); !text.empty()) return text;
-  if (auto text = whole(86400, "day", "days"); !text.empty()) return text;
-  if (auto text = whole(3600, "h", "h"); !text.empty()) return text;
-  return duration(seconds);
+  if (auto text = in_whole_units(kYear_s, "year", "years"); !text.empty()) return text;
+  if (auto text = in_whole_units(86400, "day", "days"); !text.empty()) return text;
+  if (auto text = in_whole_units(3600, "h", "h"); !text.empty()) return text;
+  return format_duration(seconds);
 }
 
-std::string grouped(std::uint64_t value) {
+std::string format_integer(std::uint64_t value) {
   std::string digits = std::to_string(value);
   for (auto i = static_cast<std::ptrdiff_t>(digits.size()) - 3; i > 0; i -= 3) {
     digits.insert(static_cast<std::size_t>(i), ",");
@@ -131,121 +158,116 @@ std::string grouped(std::uint64_t value) {
   return digits;
 }
 
-std::string money(double value) {
-  return grouped(static_cast<std::uint64_t>(std::llround(std::max(0.0, value))));
+std::string format_money(double value) {
+  return format_integer(static_cast<std::uint64_t>(std::llround(std::max(0.0, value))));
 }
 
-std::string percent(double share, double half_width) {
-  // Two digits of the half-width are worth showing.
+std::string format_percent(double share, double half_width) {
+  // Show enough decimals for two significant digits of the half-width.
   int decimals = 4;
   if (half_width > 0 && std::isfinite(half_width)) {
     decimals = 1 - static_cast<int>(std::floor(std::log10(half_width * 100.0)));
   }
   std::string text = fmt::format("{:.{}f}", share * 100.0, std::clamp(decimals, 0, 12));
-  // Nearly all is not all: as many digits as tell them apart.
+  // Add decimals until a share below 1 no longer rounds to 100.
   while (share < 1.0 && text.starts_with("100") && decimals < 12) {
     text = fmt::format("{:.{}f}", share * 100.0, std::clamp(++decimals, 0, 12));
   }
   return text;
 }
 
-std::size_t columns(const std::string& text) {
-  std::size_t count = 0;
-  bool escape = false;
-  for (const char c : text) {
-    if (c == '\x1b') escape = true;
-    if (!escape && (static_cast<unsigned char>(c) & 0xC0U) != 0x80U) ++count;
-    if (escape && c == 'm') escape = false;
-  }
-  return count;
+std::size_t display_width(const std::string& text) {
+  return terminal_width(without_ansi_escapes(text));
 }
 
-std::string padded(const std::string& text, std::size_t width) {
-  const std::size_t used = columns(text);
+std::size_t character_count(const std::string& text) {
+  return count_code_points(without_ansi_escapes(text));
+}
+
+std::string pad_right(const std::string& text, std::size_t width) {
+  const std::size_t used = display_width(text);
   return used >= width ? text : text + std::string(width - used, ' ');
 }
 
-std::string shortened(const std::string& text, std::size_t width) {
-  if (columns(text) <= width) return text;
-  std::string head;
-  for (std::size_t i = 0; i < text.size();) {
-    std::size_t next = i + 1;
-    while (next < text.size() && (static_cast<unsigned char>(text[next]) & 0xC0U) == 0x80U) ++next;
-    if (columns(head) + columns(text.substr(i, next - i)) + 1 > width) break;
-    head += text.substr(i, next - i);
-    i = next;
-  }
-  return head + "…";
+std::string truncate_text(const std::string& text, std::size_t width) {
+  if (character_count(text) <= width) return text;
+  std::size_t end = 0;
+  for (std::size_t kept = 0; kept + 1 < width; ++kept) decode_code_point(text, end);
+  return text.substr(0, end) + "…";
 }
 
-std::string wrapped(const std::string& text, std::size_t width, const std::string& indent) {
+std::string wrap_text(const std::string& text, std::size_t width, const std::string& indent) {
   std::string out;
   std::size_t used = 0;
   for (std::size_t begin = 0; begin < text.size();) {
     const std::size_t end = std::min(text.find(' ', begin), text.size());
     const std::string word = text.substr(begin, end - begin);
-    if (used > 0 && used + 1 + columns(word) > width) {
+    if (used > 0 && used + 1 + display_width(word) > width) {
       out += "\n" + indent;
-      used = columns(indent);
+      used = display_width(indent);
     } else if (used > 0) {
       out += ' ';
       ++used;
     }
     out += word;
-    used += columns(word);
+    used += display_width(word);
     begin = end + 1;
   }
   return out;
 }
 
 std::string row(const std::string& label, const std::string& text) {
-  return "  " + padded(label, kLabel) + (columns(label) < kLabel ? "" : " ") + text + "\n";
+  return "  " + pad_right(label, kLabelWidth) + (display_width(label) < kLabelWidth ? "" : " ") +
+         text + "\n";
 }
 
-std::string rate_text(const Estimate& e, const std::string& per, const Paint& paint) {
-  if (!(e.value > 0)) return fmt::format("none seen; fewer than {} {}", number(e.high), per);
-  return paint.with(e, number, per);
+std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style) {
+  if (!(e.value > 0))
+    return fmt::format("none seen; fewer than {} {}", format_number(e.high), period);
+  return style.estimate(e, format_number, period);
 }
 
-std::string figures_text(const std::vector<FigureEstimate>& figures, const std::string& per,
-                         const Paint& paint) {
-  constexpr std::size_t kMostParts = 3;
+std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
+                                const std::string& period, const AnsiStyle& style) {
+  constexpr std::size_t kMaxComponents = 3;
   std::string out;
-  const auto with = [&](const Estimate& e, const auto& format) {
-    return e.low < e.high ? paint.with(e, format) : format(e.value);
+  const auto with_interval = [&](const Estimate& e, const auto& format) {
+    return e.low < e.high ? style.estimate(e, format) : format(e.value);
   };
-  for (const FigureEstimate& figure : figures) {
-    const Estimate& e = figure.estimate;
-    // With three digits that matter at most.
-    const double half = std::max(0.5 * (e.high - e.low), 0.002 * e.value);
-    const auto as_percent = [&](double x) { return percent(x, half) + " %"; };
-    const bool yearly = figure.measure->kind == Measure::Kind::time_per_year;
-    const std::string told =
-        !(e.value > 0)                                 ? std::string("none seen")
-        : figure.measure->kind == Measure::Kind::share ? with(e, as_percent)
-        : yearly || figure.measure->kind == Measure::Kind::time
-            ? with(e, [&](double s) { return duration(s) + (yearly ? " " + per : ""); })
-        : figure.measure->kind == Measure::Kind::amount
-            ? with(e, [](double x) { return number(x); })
-            : rate_text(e, per, paint);
-    std::string label(figure.measure->key);
+  for (const MeasureEstimate& measured : estimates) {
+    const Estimate& e = measured.estimate;
+    // The lower bound on the half-width limits percentages to about four significant digits.
+    const double half_width = std::max(0.5 * (e.high - e.low), 0.002 * e.value);
+    const auto as_percent = [&](double x) { return format_percent(x, half_width) + " %"; };
+    const bool is_yearly = measured.measure->kind == Measure::Kind::time_per_year;
+    const std::string value_text =
+        !(e.value > 0)                                   ? std::string("none seen")
+        : measured.measure->kind == Measure::Kind::share ? with_interval(e, as_percent)
+        : is_yearly || measured.measure->kind == Measure::Kind::time
+            ? with_interval(
+                  e, [&](double s) { return format_duration(s) + (is_yearly ? " " + period : ""); })
+        : measured.measure->kind == Measure::Kind::amount
+            ? with_interval(e, [](double x) { return format_number(x); })
+            : format_rate(e, period, style);
+    std::string label(measured.measure->key);
     for (const std::string_view unit : {"_per_year", "_s"}) {
       if (label.ends_with(unit)) label.resize(label.size() - unit.size());
     }
     std::ranges::replace(label, '_', ' ');
-    out += row(label, told);
-    std::string parts;
-    for (std::size_t i = 0; i < std::min(figure.parts.size(), kMostParts); ++i) {
-      if (!(figure.parts[i].second.value > 0)) break;
-      parts += fmt::format("{}{} {}", i > 0 ? ", " : "", without_domain(figure.parts[i].first),
-                           as_percent(figure.parts[i].second.value));
+    out += row(label, value_text);
+    std::string breakdown;
+    for (std::size_t i = 0; i < std::min(measured.by_component.size(), kMaxComponents); ++i) {
+      if (!(measured.by_component[i].second.value > 0)) break;
+      breakdown += fmt::format("{}{} {}", i > 0 ? ", " : "",
+                               without_domain_prefix(measured.by_component[i].first),
+                               as_percent(measured.by_component[i].second.value));
     }
-    if (figure.parts.size() > kMostParts) {
-      parts += fmt::format(" and {} more", figure.parts.size() - kMostParts);
+    if (measured.by_component.size() > kMaxComponents) {
+      breakdown += fmt::format(" and {} more", measured.by_component.size() - kMaxComponents);
     }
-    if (!parts.empty()) out += row("", paint.faint(parts));
+    if (!breakdown.empty()) out += row("", style.faint(breakdown));
   }
   return out;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

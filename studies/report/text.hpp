@@ -1,4 +1,4 @@
-// How figures are written for people.
+// Text formatting for all reports: numbers, durations, confidence intervals and terminal colours.
 #pragma once
 
 #include <cmath>
@@ -10,97 +10,99 @@
 #include "models/declarations/measure.hpp"
 #include "studies/report/output_options.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// "1.2 … 3.4", each side by `format`. An upper limit of a million times the estimate says nothing.
+/// Formats a confidence interval as "1.2 … 3.4", applying `format` to each limit. An upper limit
+/// that is infinite, or over a million times the estimate, is shown as "no bound".
 template <class Format>
-std::string interval(const Estimate& e, Format format) {
+std::string format_interval(const Estimate& e, Format format) {
   const bool is_unbounded = std::isinf(e.high) || (e.value > 0 && e.high > 1e6 * e.value);
   return fmt::format("{} … {}", format(e.low), is_unbounded ? "no bound" : format(e.high));
 }
 
-/// Paints text if colour is wanted.
-class Paint {
+/// Styles terminal text with ANSI escape codes, or leaves it plain if colour is disabled.
+class AnsiStyle {
  public:
-  explicit Paint(bool on) : on_(on) {}
-  explicit Paint(const Look& look);  ///< for standard output
-  std::string bold(const std::string& text) const { return coded("1", text); }
-  std::string faint(const std::string& text) const { return coded("2", text); }
-  std::string good(const std::string& text) const { return coded("32", text); }
-  std::string bad(const std::string& text) const { return coded("31", text); }
-  std::string warm(const std::string& text) const { return coded("33", text); }
-  /// "  (1.2 … 3.4)", faint, each side by `format`.
+  explicit AnsiStyle(bool enabled) : enabled_(enabled) {}
+  explicit AnsiStyle(const OutputOptions& options);  ///< enables colour if stdout should have it
+  std::string bold(const std::string& text) const { return with_escape_code("1", text); }
+  std::string faint(const std::string& text) const { return with_escape_code("2", text); }
+  std::string good(const std::string& text) const { return with_escape_code("32", text); }
+  std::string bad(const std::string& text) const { return with_escape_code("31", text); }
+  std::string warning(const std::string& text) const { return with_escape_code("33", text); }
+  /// Returns the confidence interval as faint text in parentheses: "  (1.2 … 3.4)".
   template <class Format>
-  std::string within(const Estimate& e, Format format) const {
-    return faint("  (" + interval(e, format) + ")");
+  std::string interval(const Estimate& e, Format format) const {
+    return faint("  (" + format_interval(e, format) + ")");
   }
-  /// "2.5 a year  (1.2 … 3.4)".
+  /// Returns the value, `suffix` and the confidence interval: "2.5 a year  (1.2 … 3.4)".
   template <class Format>
-  std::string with(const Estimate& e, Format format, const std::string& words = "") const {
-    return format(e.value) + (words.empty() ? "" : " ") + words + within(e, format);
+  std::string estimate(const Estimate& e, Format format, const std::string& suffix = "") const {
+    return format(e.value) + (suffix.empty() ? "" : " ") + suffix + interval(e, format);
   }
-  /// The line above a part of a result, behind an empty one; `note` is faint.
+  /// Returns a blank line, then a bold section heading followed by `note` in faint text.
   std::string heading(const std::string& text, const std::string& note = "") const {
     return "\n  " + bold(text) + (note.empty() ? note : faint(note)) + "\n";
   }
-  /// The line below a list of which not all is shown: "  and 3 more"; else nothing.
-  std::string more(std::size_t all, std::size_t shown, const std::string& words = "") const {
-    return all > shown ? faint(fmt::format("  and {} more{}\n", all - shown, words)) : "";
+  /// Returns the last line of a truncated list, "  and 3 more", or "" if `total` <= `shown`.
+  std::string omitted_line(std::size_t total, std::size_t shown,
+                           const std::string& suffix = "") const {
+    return total > shown ? faint(fmt::format("  and {} more{}\n", total - shown, suffix)) : "";
   }
-  bool on() const { return on_; }
+  bool is_enabled() const { return enabled_; }
 
  private:
-  std::string coded(const char* code, const std::string& text) const {
-    return on_ ? std::string("\x1b[") + code + "m" + text + "\x1b[0m" : text;
+  std::string with_escape_code(const char* code, const std::string& text) const {
+    return enabled_ ? std::string("\x1b[") + code + "m" + text + "\x1b[0m" : text;
   }
-  bool on_;
+  bool enabled_;
 };
 
-/// Whether to colour what goes to standard output or error: honours NO_COLOR, TERM=dumb and
-/// whether it is a terminal.
+/// True if output to `file_descriptor` should be coloured. With `ColorChoice::automatic`, it must
+/// be a terminal, NO_COLOR must be unset or empty, and TERM must not be "dumb".
 bool wants_color(ColorChoice choice, int file_descriptor);
 
-/// "2 h 31 min", "41 s", "3.2 ms": two units at most.
-std::string duration(double seconds);
-/// A name for people: "rack-a power" of "domain:rack-a power".
-std::string without_domain(std::string name);
-/// Those that took a service down or keep it down: "web-1 disk + rack-a"; what all wait for stands
-/// once, "web-1 + web-2: planned work".
-std::string blamed_name(std::vector<std::string> names);
-/// A span of simulated time, exactly as one would say it: "1 year", "90 days", "36 h".
-std::string span(double seconds);
-/// With thousands parted by commas.
-std::string grouped(std::uint64_t number);
-/// The same of money, which is rounded.
-std::string money(double value);
-/// "1 design", "2,000 designs".
-std::string counted(std::uint64_t number, const std::string& noun);
-/// To three significant digits, never with an exponent.
-std::string number(double value);
-/// To so many significant digits, never with an exponent: "<0.000000001" below that.
-std::string without_exponent(double value, int digits);
-/// "3.52", or ">9" beyond nine nines.
-std::string nines_text(double nines, int decimals = 2);
-inline constexpr const char* kNegligibleWords =
+/// Formats a duration with at most two units: "2 h 31 min", "41 s", "3.2 ms".
+std::string format_duration(double seconds);
+/// Removes every "domain:" prefix: "domain:rack-a power" becomes "rack-a power".
+std::string without_domain_prefix(std::string name);
+/// Formats the cause of an outage, or a cut set: "web-1 disk + rack-a". A reason that all names
+/// share appears only once: "web-1 + web-2: planned work".
+std::string format_cause(std::vector<std::string> names);
+/// Formats a period in whole years, days or hours if that is exact: "1 year", "90 days", "36 h".
+std::string format_period(double seconds);
+/// Formats an integer with commas as thousands separators.
+std::string format_integer(std::uint64_t value);
+/// Rounds to a whole amount and adds thousands separators. A negative value becomes "0".
+std::string format_money(double value);
+/// Formats a count with its noun, in the plural if needed: "1 design", "2,000 designs".
+std::string format_count(std::uint64_t count, const std::string& noun);
+/// Formats without an exponent: to three significant digits, or as an integer from 100 upwards.
+std::string format_number(double value);
+/// Formats to `digits` significant digits with no exponent; below 1e-9, returns "<0.000000001".
+std::string format_decimal(double value, int digits);
+/// Formats a number of nines as "3.52", or as ">9" above `kMaxNines`.
+std::string format_nines(double nines, int decimals = 2);
+inline constexpr const char* kNegligibleNote =
     "the modelled causes are negligible; causes that are not modelled will dominate";
-/// A share in per cent with as many decimals as the interval deserves, without the sign.
-std::string percent(double share, double half_width);
-/// How many columns a terminal uses for the text.
-std::size_t columns(const std::string& text);
-std::string padded(const std::string& text, std::size_t width);
-/// The text, or as much of it as fits with an ellipsis.
-std::string shortened(const std::string& text, std::size_t width);
-/// The text in lines of at most `width` columns, parted at blanks; further lines begin with
-/// `indent`.
-std::string wrapped(const std::string& text, std::size_t width, const std::string& indent);
-/// A line of a result: what it is about in a column of its own, then the figure.
-inline constexpr std::size_t kLabel = 17;
+/// Formats a percentage without the % sign, to the second significant digit of `half_width`.
+std::string format_percent(double share, double half_width);
+/// Returns the width in terminal columns, ignoring ANSI escapes.
+std::size_t display_width(const std::string& text);
+std::size_t character_count(const std::string& text);
+std::string pad_right(const std::string& text, std::size_t width);
+/// Returns `text` if it has at most `width` characters, else a prefix and an ellipsis.
+std::string truncate_text(const std::string& text, std::size_t width);
+/// Wraps `text` at spaces to `width` columns. Lines after the first begin with `indent`.
+std::string wrap_text(const std::string& text, std::size_t width, const std::string& indent);
+/// Width of the label column in a `row`, which is one line of a result: a label, then its text.
+inline constexpr std::size_t kLabelWidth = 17;
 std::string row(const std::string& label, const std::string& text);
 
-/// A count: "12.3 a year (12.1 … 12.5)", or how few there are at most.
-std::string rate_text(const Estimate& e, const std::string& per, const Paint& paint);
-/// Measures that have no words of their own: each as its kind is told, and of whom it is.
-std::string figures_text(const std::vector<FigureEstimate>& figures, const std::string& per,
-                         const Paint& paint);
+/// Formats an event rate as "12.3 a year  (12.1 … 12.5)", or gives its upper limit if it is 0.
+std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style);
+/// Returns a line for each measure that has no dedicated text, with its first three components.
+std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
+                                const std::string& period, const AnsiStyle& style);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -12,336 +12,361 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kFewestBlocks = 20;  // that must differ, for an interval of their own
+// A paired confidence interval needs at least this many blocks in which the designs differ.
+constexpr std::size_t kMinBlocksForPairedInterval = 20;
 
-constexpr std::array<Compared, kComparedMeasures> kMeasures{
-    Compared::unavailability, Compared::outages_per_year, Compared::lost_writes_per_year,
-    Compared::failed_requests_per_year, Compared::cost_per_year};
+constexpr std::array<ComparedMeasure, kComparedMeasureCount> kAllComparedMeasures{
+    ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
+    ComparedMeasure::lost_writes_per_year, ComparedMeasure::failed_requests_per_year,
+    ComparedMeasure::cost_per_year};
 
-/// Said once, of the whole topology.
-bool of_all(Compared measure) {
-  return measure == Compared::lost_writes_per_year || measure == Compared::cost_per_year;
+/// True if the measure is reported once for the whole topology, not for each service.
+bool is_topology_wide(ComparedMeasure measure) {
+  return measure == ComparedMeasure::lost_writes_per_year ||
+         measure == ComparedMeasure::cost_per_year;
 }
 
-struct Moments {
+struct SampleMoments {
   double mean = 0.0;
-  double variance = 0.0;  ///< of one value
+  double variance = 0.0;  ///< sample variance of a single value, not of the mean
 };
-Moments moments_of(const std::vector<double>& values) {
-  Moments m;
+SampleMoments sample_moments(const std::vector<double>& values) {
+  SampleMoments m;
   const auto n = static_cast<double>(values.size());
   for (const double v : values) m.mean += v / n;
   for (const double v : values) m.variance += (v - m.mean) * (v - m.mean) / std::max(1.0, n - 1);
   return m;
 }
 
-void find_interval(Difference& d, const std::vector<double>& first,
-                   const std::vector<double>& other, double confidence) {
-  const std::size_t blocks = std::min(first.size(), other.size());
+void set_paired_interval(DesignDifference& d, const std::vector<double>& baseline,
+                         const std::vector<double>& alternative, double confidence) {
+  const std::size_t blocks = std::min(baseline.size(), alternative.size());
   std::vector<double> differences;
-  std::size_t differ = 0;
+  std::size_t differing_blocks = 0;
   for (std::size_t b = 0; b < blocks; ++b) {
-    differences.push_back(other[b] - first[b]);
-    differ += differences.back() != 0.0 ? 1 : 0;
+    differences.push_back(alternative[b] - baseline[b]);
+    differing_blocks += differences.back() != 0.0 ? 1 : 0;
   }
-  const Moments m = moments_of(differences);
+  const SampleMoments m = sample_moments(differences);
   d.difference.value = m.mean;
-  d.from_both = differ < kFewestBlocks;
+  d.uses_separate_intervals = differing_blocks < kMinBlocksForPairedInterval;
   if (blocks == 0) return;
-  if (d.from_both) {
-    d.difference = {d.other.value - d.first.value, d.other.low - d.first.high,
-                    d.other.high - d.first.low};
+  if (d.uses_separate_intervals) {
+    d.difference = {d.alternative.value - d.baseline.value, d.alternative.low - d.baseline.high,
+                    d.alternative.high - d.baseline.low};
     return;
   }
   const auto n = static_cast<double>(blocks);
-  const double half = t_quantile_upper(confidence, n - 1) * std::sqrt(m.variance / n);
-  d.difference.low = m.mean - half;
-  d.difference.high = m.mean + half;
-  d.variance_saved = variance_saved(first, other);
+  const double half_width = t_critical_value(confidence, n - 1) * std::sqrt(m.variance / n);
+  d.difference.low = m.mean - half_width;
+  d.difference.high = m.mean + half_width;
+  d.variance_reduction = variance_reduction(baseline, alternative);
 }
 
-/// Of designs with rare-event sampling, whose numbers of runs differ. The variances of both
-/// estimates are recovered from their intervals (Zou and Donner, Statistics in Medicine 27, 2008).
-/// Blocks that both have give the interval instead where common luck makes it much narrower.
-void find_interval_with_branches(Difference& d) {
-  const double value = d.other.value - d.first.value;
-  const Estimate apart{
-      value, value - std::hypot(d.other.value - d.other.low, d.first.high - d.first.value),
-      value + std::hypot(d.other.high - d.other.value, d.first.value - d.first.low)};
+/// Sets the confidence interval for designs with rare-event sampling, whose run counts differ. It
+/// recovers both variances from their intervals (Zou and Donner, Statistics in Medicine 27, 2008),
+/// but keeps the paired interval if common random numbers make that much narrower.
+void set_interval_with_branches(DesignDifference& d) {
+  const double value = d.alternative.value - d.baseline.value;
+  const Estimate unpaired{value,
+                          value - std::hypot(d.alternative.value - d.alternative.low,
+                                             d.baseline.high - d.baseline.value),
+                          value + std::hypot(d.alternative.high - d.alternative.value,
+                                             d.baseline.value - d.baseline.low)};
   const Estimate& paired = d.difference;
-  const bool agree = paired.value >= apart.low && paired.value <= apart.high;
-  if (!d.from_both && agree && paired.high - paired.low < 0.7 * (apart.high - apart.low)) return;
-  d.difference = apart;
-  d.variance_saved.reset();
-  d.from_both = !std::isfinite(apart.high - apart.low);
+  const bool agree = paired.value >= unpaired.low && paired.value <= unpaired.high;
+  if (!d.uses_separate_intervals && agree &&
+      paired.high - paired.low < 0.7 * (unpaired.high - unpaired.low))
+    return;
+  d.difference = unpaired;
+  d.variance_reduction.reset();
+  d.uses_separate_intervals = !std::isfinite(unpaired.high - unpaired.low);
 }
 
-double priced_downtime_in(const CompiledService& service, const ServiceSummary& sums) {
-  if (!service.priced_hours) return sums.down.x;
-  const auto priced = sums.figures.find(kPricedDowntime);
-  return priced == sums.figures.end() ? 0.0 : priced->second.at(0).x;
+double block_priced_downtime_s(const CompiledService& service, const ServiceSummary& sums) {
+  if (!service.priced_hours) return sums.downtime.x;
+  const auto priced = sums.keyed_sums.find(kPricedDowntime);
+  return priced == sums.keyed_sums.end() ? 0.0 : priced->second.at(0).x;
 }
 
-double lost_writes_in(const System& system, const RunsSummary& block) {
+double block_lost_writes(const System& system, const RunsSummary& block) {
   double lost = 0.0;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
-    const auto& copies = system.groups[g].copies;
-    if (copies && copies->counted()) lost += block.groups[g].lost_writes.x;
+    const auto& replication = system.groups[g].replication;
+    if (replication && replication->has_workload()) lost += block.groups[g].lost_writes.x;
   }
   return lost;
 }
 
-constexpr auto kCost = static_cast<std::size_t>(Compared::cost_per_year);
+constexpr auto kCostIndex = static_cast<std::size_t>(ComparedMeasure::cost_per_year);
 
-/// Of all measures before the cost.
-void add_means(const System& system, const RunsSummary& block,
-               std::vector<std::vector<double>>& series) {
+/// Appends the block's mean of each compared measure, except the cost, to `series`.
+void append_block_means(const System& system, const RunsSummary& block,
+                        std::vector<std::vector<double>>& series) {
   const double years = block.observed_s / kYear_s;
-  const double lost = lost_writes_in(system, block);
-  series.resize(block.services.size() * kComparedMeasures);
+  const double lost = block_lost_writes(system, block);
+  series.resize(block.services.size() * kComparedMeasureCount);
   for (std::size_t s = 0; s < block.services.size(); ++s) {
     const ServiceSummary& service = block.services[s];
-    const std::array<double, kCost> values{service.down.x / block.observed_s,
-                                           service.down.y / years, lost / years,
-                                           service.unserved.x / years};
-    for (std::size_t m = 0; m < kCost; ++m) series[s * kComparedMeasures + m].push_back(values[m]);
+    const std::array<double, kCostIndex> values{service.downtime.x / block.observed_s,
+                                                service.downtime.y / years, lost / years,
+                                                service.failed_requests.x / years};
+    for (std::size_t m = 0; m < kCostIndex; ++m)
+      series[s * kComparedMeasureCount + m].push_back(values[m]);
   }
 }
 
-/// The cost is kept once, with the first service.
-std::size_t place_of(std::size_t service, Compared measure) {
-  return measure == Compared::cost_per_year
-             ? kCost
-             : service * kComparedMeasures + static_cast<std::size_t>(measure);
+/// Returns the position of a series. The cost is stored only once, with the first service.
+std::size_t series_index(std::size_t service, ComparedMeasure measure) {
+  return measure == ComparedMeasure::cost_per_year
+             ? kCostIndex
+             : service * kComparedMeasureCount + static_cast<std::size_t>(measure);
 }
 
-/// Whether a figure of a design comes from rare-event sampling.
-bool is_from_branches(const DesignView& design, std::size_t service, Compared measure,
-                      const Estimate& told) {
+/// True if `reported` comes from rare-event sampling, and so is not the mean of the plain runs.
+bool is_from_branches(const DesignResultView& design, std::size_t service, ComparedMeasure measure,
+                      const Estimate& reported) {
   if (!design.blocks.has_branches()) return false;
-  const double sure = measure == Compared::cost_per_year ? sure_cost_per_year(design.system) : 0.0;
-  const double plain = sure + moments_of(design.blocks.plain(service, measure)).mean;
-  return std::fabs(plain - told.value) > 1e-9 * told.value;
+  const double fixed_cost =
+      measure == ComparedMeasure::cost_per_year ? fixed_cost_per_year(design.system) : 0.0;
+  const double plain =
+      fixed_cost + sample_moments(design.blocks.plain_means(service, measure)).mean;
+  return std::fabs(plain - reported.value) > 1e-9 * reported.value;
 }
 
-/// Returns the sum over the services and groups of a design that a measure is made of, in the unit
-/// of that measure. The cost takes each with its price.
-template <class OfService, class OfLosses>
-double sum_for(const DesignView& design, std::size_t service, Compared measure,
-               OfService of_service, OfLosses of_losses) {
+/// Sums a term over the services and groups that contribute to `measure`, in the unit of that
+/// measure. For the cost, each term is multiplied by its price.
+template <class ServiceTerm, class LossTerm>
+double sum_contributions(const DesignResultView& design, std::size_t service,
+                         ComparedMeasure measure, ServiceTerm service_term, LossTerm loss_term) {
   const std::vector<ServiceEstimates>& services = design.estimates.services;
-  if (!of_all(measure)) return of_service(services[service], measure);
+  if (!is_topology_wide(measure)) return service_term(services[service], measure);
   double lost = 0.0;
   for (const GroupEstimates& group : design.estimates.groups) {
-    if (group.losses && group.losses->counted) lost += of_losses(*group.losses);
+    if (group.losses && group.losses->has_write_rate) lost += loss_term(*group.losses);
   }
-  if (measure == Compared::lost_writes_per_year) return lost;
+  if (measure == ComparedMeasure::lost_writes_per_year) return lost;
   const CompiledCosts& prices = design.system.costs;
   double cost = 0.0;
   const auto add = [&](double price, double amount) { cost += price > 0 ? price * amount : 0.0; };
-  add(prices.lost_write, lost);
-  for (std::size_t s = 0; s < prices.downtime_per_s.size(); ++s) {
-    add(prices.downtime_per_s[s] * kYear_s, of_service(services[s], Compared::unavailability));
-    add(prices.failed_request[s], of_service(services[s], Compared::failed_requests_per_year));
+  add(prices.lost_write_cost, lost);
+  for (std::size_t s = 0; s < prices.downtime_cost_per_s.size(); ++s) {
+    add(prices.downtime_cost_per_s[s] * kYear_s,
+        service_term(services[s], ComparedMeasure::unavailability));
+    add(prices.failed_request_cost[s],
+        service_term(services[s], ComparedMeasure::failed_requests_per_year));
   }
   return cost;
 }
 
 /// Returns the harm that the plain runs have probably missed.
-double unseen_in(const DesignView& design, std::size_t service, Compared measure) {
-  const auto of_service = [](const ServiceEstimates& s, Compared which) {
-    return which == Compared::unavailability             ? s.unseen_unavailability
-           : which == Compared::failed_requests_per_year ? s.unseen_requests_per_year
-                                                         : 0.0;
+double unsampled_harm(const DesignResultView& design, std::size_t service,
+                      ComparedMeasure measure) {
+  const auto service_term = [](const ServiceEstimates& s, ComparedMeasure kind) {
+    return kind == ComparedMeasure::unavailability             ? s.unsampled_unavailability
+           : kind == ComparedMeasure::failed_requests_per_year ? s.unsampled_requests_per_year
+                                                               : 0.0;
   };
-  return sum_for(design, service, measure, of_service,
-                 [](const LossEstimates& l) { return l.unseen_writes_per_year; });
+  return sum_contributions(design, service, measure, service_term,
+                           [](const LossEstimates& l) { return l.unsampled_writes_per_year; });
 }
 
-/// Returns by how much a figure may lie above its estimate because of its warnings.
-double doubt_in(const DesignView& design, std::size_t service, Compared measure) {
-  const auto of_service = [](const ServiceEstimates& s, Compared which) {
-    if (which == Compared::unavailability) return doubt_of(s, s.unavailability);
-    const bool is_of_requests =
-        which == Compared::failed_requests_per_year && s.failed_requests_per_year;
-    return is_of_requests ? doubt_of(s, *s.failed_requests_per_year) : 0.0;
+/// Returns how far the true value may lie above the estimate, given the design's sampling warnings.
+double design_warning_margin(const DesignResultView& design, std::size_t service,
+                             ComparedMeasure measure) {
+  const auto service_term = [](const ServiceEstimates& s, ComparedMeasure kind) {
+    if (kind == ComparedMeasure::unavailability) return warning_margin(s, s.unavailability);
+    const bool is_request_measure =
+        kind == ComparedMeasure::failed_requests_per_year && s.failed_requests_per_year;
+    return is_request_measure ? warning_margin(s, *s.failed_requests_per_year) : 0.0;
   };
-  return sum_for(design, service, measure, of_service,
-                 [](const LossEstimates& l) { return doubt_of(l.seldom, l.lost_writes_per_year); });
+  return sum_contributions(design, service, measure, service_term, [](const LossEstimates& l) {
+    return warning_margin(l.warnings, l.lost_writes_per_year);
+  });
 }
 
-/// Widens the interval of a difference by what its blocks cannot show. Unseen harm that both
-/// designs have cancels; the doubt of a warning does not.
-void allow_for_unseen(const DesignView& first, std::size_t s, const DesignView& other,
-                      std::size_t o, Difference& d) {
-  const double shift =
-      d.from_both ? 0.0 : unseen_in(other, o, d.measure) - unseen_in(first, s, d.measure);
-  d.difference.low += std::min(0.0, shift) - doubt_in(first, s, d.measure);
-  d.difference.high += std::max(0.0, shift) + doubt_in(other, o, d.measure);
+/// Widens the confidence interval of `d` for harm that the blocks cannot show. Unsampled harm that
+/// both designs share cancels out; the margins of warnings do not.
+void widen_for_unsampled_harm(const DesignResultView& baseline, std::size_t baseline_service,
+                              const DesignResultView& alternative, std::size_t alternative_service,
+                              DesignDifference& d) {
+  const double shift = d.uses_separate_intervals
+                           ? 0.0
+                           : unsampled_harm(alternative, alternative_service, d.measure) -
+                                 unsampled_harm(baseline, baseline_service, d.measure);
+  d.difference.low +=
+      std::min(0.0, shift) - design_warning_margin(baseline, baseline_service, d.measure);
+  d.difference.high +=
+      std::max(0.0, shift) + design_warning_margin(alternative, alternative_service, d.measure);
 }
 
-/// The same runs of all designs.
-struct Blocks final : Summary {
-  std::vector<std::unique_ptr<Summary>> of;  ///< by design
+/// The summaries of the same block of runs in every design.
+struct BlockPerDesign final : BlockSummary {
+  std::vector<std::unique_ptr<BlockSummary>> summaries;  ///< indexed by design
 };
 
-class SideBySide final : public BlockWorker {
+class ComparisonWorker final : public BlockWorker {
  public:
-  explicit SideBySide(std::vector<std::unique_ptr<BlockWorker>> workers)
+  explicit ComparisonWorker(std::vector<std::unique_ptr<BlockWorker>> workers)
       : workers_(std::move(workers)) {}
 
-  /// All designs or none: a block that is broken off tells nothing of their differences.
-  SimulatedBlock block(std::uint32_t first_run, std::uint32_t count,
-                       const std::atomic<bool>& cancelled) override {
-    auto blocks = std::make_unique<Blocks>();
+  /// Simulates the block in all designs. A cancelled block is dropped, because it cannot be paired.
+  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
+                                const std::atomic<bool>& cancelled) override {
+    auto blocks = std::make_unique<BlockPerDesign>();
     for (const std::unique_ptr<BlockWorker>& worker : workers_) {
-      SimulatedBlock block = worker->block(first_run, count, cancelled);
+      SimulatedBlock block = worker->simulate_block(first_run, count, cancelled);
       if (block.runs < count) return {};
-      blocks->of.push_back(std::move(block.summary));
+      blocks->summaries.push_back(std::move(block.summary));
     }
     return {std::move(blocks), count};
   }
 
  private:
-  std::vector<std::unique_ptr<BlockWorker>> workers_;  ///< by design
+  std::vector<std::unique_ptr<BlockWorker>> workers_;  ///< one per design
 };
 
 }  // namespace
 
-std::optional<double> variance_saved(const std::vector<double>& first,
-                                     const std::vector<double>& other) {
+std::optional<double> variance_reduction(const std::vector<double>& baseline,
+                                         const std::vector<double>& alternative) {
   std::vector<double> a, b, differences;
-  for (std::size_t i = 0; i < std::min(first.size(), other.size()); ++i) {
-    a.push_back(first[i]);
-    b.push_back(other[i]);
-    differences.push_back(other[i] - first[i]);
+  for (std::size_t i = 0; i < std::min(baseline.size(), alternative.size()); ++i) {
+    a.push_back(baseline[i]);
+    b.push_back(alternative[i]);
+    differences.push_back(alternative[i] - baseline[i]);
   }
-  const double variance = moments_of(differences).variance;
+  const double variance = sample_moments(differences).variance;
   if (!(variance > 0)) return std::nullopt;
-  return (moments_of(a).variance + moments_of(b).variance) / variance;
+  return (sample_moments(a).variance + sample_moments(b).variance) / variance;
 }
 
-std::vector<std::string> missing_services(const Topology& first, const Topology& other) {
+std::vector<std::string> missing_services(const Topology& baseline, const Topology& alternative) {
   std::vector<std::string> missing;
-  for (const TopologyService& service : first.services) {
-    if (std::ranges::count(other.services, service.name, &TopologyService::name) > 0) continue;
+  for (const TopologyService& service : baseline.services) {
+    if (std::ranges::count(alternative.services, service.name, &TopologyService::name) > 0)
+      continue;
     missing.push_back(service.name);
   }
   return missing;
 }
 
-std::optional<Estimate> estimate_of(const Estimates& estimates, std::size_t service,
-                                    Compared measure) {
+std::optional<Estimate> compared_estimate(const Estimates& estimates, std::size_t service,
+                                          ComparedMeasure measure) {
   const ServiceEstimates& s = estimates.services[service];
   switch (measure) {
-    case Compared::unavailability:
+    case ComparedMeasure::unavailability:
       return s.unavailability;
-    case Compared::outages_per_year:
+    case ComparedMeasure::outages_per_year:
       return s.outages_per_year;
-    case Compared::failed_requests_per_year:
+    case ComparedMeasure::failed_requests_per_year:
       return s.failed_requests_per_year;
-    case Compared::cost_per_year:
-      return estimates.costs ? std::optional(estimates.costs->all) : std::nullopt;
-    case Compared::lost_writes_per_year:
+    case ComparedMeasure::cost_per_year:
+      return estimates.costs ? std::optional(estimates.costs->total) : std::nullopt;
+    case ComparedMeasure::lost_writes_per_year:
       break;
   }
-  return lost_writes_of(estimates);
+  return total_lost_writes(estimates);
 }
 
-double sure_cost_per_year(const System& system) {
+double fixed_cost_per_year(const System& system) {
   return (system.costs.capital_per_s + system.costs.running_per_s) * kYear_s;
 }
 
-const char* name_of(Compared measure) {
+const char* name_of(ComparedMeasure measure) {
   constexpr std::array kNames{"unavailability", "outages_per_year", "lost_writes_per_year",
                               "failed_requests_per_year", "cost_per_year"};
   return kNames.at(static_cast<std::size_t>(measure));
 }
 
-void BlockSeries::add(const System& system, const RunsSummary& block) {
-  add_means(system, block, plain_);
+void BlockSeries::add_plain(const System& system, const RunsSummary& block) {
+  append_block_means(system, block, plain_means_);
   const double years = block.observed_s / kYear_s;
   const CostSummary& costs = block.costs;
-  plain_[kCost].push_back(costs.all.x / years);
-  upkeep_.push_back((costs.all.x - costs.downtime.x - costs.lost.x) / years);
-  add_costs_of_branches();
+  plain_means_[kCostIndex].push_back(costs.total.x / years);
+  upkeep_costs_.push_back((costs.total.x - costs.downtime.x - costs.lost_writes.x) / years);
+  update_branch_costs();
 }
 
 void BlockSeries::add_branches(const System& system, const RunsSummary& block) {
-  add_means(system, block, of_branches_);
-  double damage = system.costs.lost_write * lost_writes_in(system, block);
-  for (std::size_t s = 0; s < system.costs.downtime_per_s.size(); ++s) {
-    damage +=
-        system.costs.downtime_per_s[s] * priced_downtime_in(system.services[s], block.services[s]);
-    damage += system.costs.failed_request[s] * block.services[s].unserved.x;
+  append_block_means(system, block, branch_means_);
+  double harm_cost = system.costs.lost_write_cost * block_lost_writes(system, block);
+  for (std::size_t s = 0; s < system.costs.downtime_cost_per_s.size(); ++s) {
+    harm_cost += system.costs.downtime_cost_per_s[s] *
+                 block_priced_downtime_s(system.services[s], block.services[s]);
+    harm_cost += system.costs.failed_request_cost[s] * block.services[s].failed_requests.x;
   }
-  damage_.push_back(damage * kYear_s / block.observed_s);
-  add_costs_of_branches();
+  harm_costs_.push_back(harm_cost * kYear_s / block.observed_s);
+  update_branch_costs();
 }
 
-void BlockSeries::add_costs_of_branches() {
-  if (of_branches_.empty()) return;
-  std::vector<double>& costs = of_branches_[kCost];
-  for (std::size_t b = costs.size(); b < std::min(upkeep_.size(), damage_.size()); ++b) {
-    costs.push_back(upkeep_[b] + damage_[b]);
+void BlockSeries::update_branch_costs() {
+  if (branch_means_.empty()) return;
+  std::vector<double>& costs = branch_means_[kCostIndex];
+  for (std::size_t b = costs.size(); b < std::min(upkeep_costs_.size(), harm_costs_.size()); ++b) {
+    costs.push_back(upkeep_costs_[b] + harm_costs_[b]);
   }
 }
 
-const std::vector<double>& BlockSeries::of(std::size_t service, Compared measure) const {
-  return (has_branches() ? of_branches_ : plain_)[place_of(service, measure)];
+const std::vector<double>& BlockSeries::preferred_means(std::size_t service,
+                                                        ComparedMeasure measure) const {
+  return (has_branches() ? branch_means_ : plain_means_)[series_index(service, measure)];
 }
 
-const std::vector<double>& BlockSeries::plain(std::size_t service, Compared measure) const {
-  return plain_[place_of(service, measure)];
+const std::vector<double>& BlockSeries::plain_means(std::size_t service,
+                                                    ComparedMeasure measure) const {
+  return plain_means_[series_index(service, measure)];
 }
 
-std::vector<Difference> differences(const DesignView& first, const DesignView& other,
-                                    double confidence) {
-  std::vector<Difference> found;
-  for (std::size_t s = 0; s < first.estimates.services.size(); ++s) {
-    const std::string& name = first.estimates.services[s].name;
-    const auto& others = other.estimates.services;
-    const auto at = std::ranges::find(others, name, &ServiceEstimates::name);
-    if (at == others.end()) continue;
-    const auto o = static_cast<std::size_t>(at - others.begin());
-    for (const Compared measure : kMeasures) {
-      if (of_all(measure) && s > 0) continue;
-      const auto a = estimate_of(first.estimates, s, measure);
-      const auto b = estimate_of(other.estimates, o, measure);
+std::vector<DesignDifference> compute_differences(const DesignResultView& baseline,
+                                                  const DesignResultView& alternative,
+                                                  double confidence) {
+  std::vector<DesignDifference> result;
+  for (std::size_t s = 0; s < baseline.estimates.services.size(); ++s) {
+    const std::string& name = baseline.estimates.services[s].name;
+    const auto& alternative_services = alternative.estimates.services;
+    const auto match = std::ranges::find(alternative_services, name, &ServiceEstimates::name);
+    if (match == alternative_services.end()) continue;
+    const auto o = static_cast<std::size_t>(match - alternative_services.begin());
+    for (const ComparedMeasure measure : kAllComparedMeasures) {
+      if (is_topology_wide(measure) && s > 0) continue;
+      const auto a = compared_estimate(baseline.estimates, s, measure);
+      const auto b = compared_estimate(alternative.estimates, o, measure);
       if (!a || !b) continue;
-      Difference d{measure, of_all(measure) ? "" : name, *a, *b, {}, {}, false};
-      const bool from_branches =
-          is_from_branches(first, s, measure, *a) || is_from_branches(other, o, measure, *b);
-      const auto series = from_branches ? &BlockSeries::of : &BlockSeries::plain;
-      find_interval(d, (first.blocks.*series)(s, measure), (other.blocks.*series)(o, measure),
-                    confidence);
-      if (measure == Compared::cost_per_year) {
-        if (first.system.costs.currency != other.system.costs.currency) continue;
-        // Whether enough has befallen them is a matter of what chance adds to what is sure.
-        const double sure = sure_cost_per_year(other.system) - sure_cost_per_year(first.system);
-        if (!d.from_both)
-          d.difference = map_rising(d.difference, [&](double x) { return x + sure; });
+      DesignDifference d{measure, is_topology_wide(measure) ? "" : name, *a, *b, {}, {}, false};
+      const bool from_branches = is_from_branches(baseline, s, measure, *a) ||
+                                 is_from_branches(alternative, o, measure, *b);
+      const auto series = from_branches ? &BlockSeries::preferred_means : &BlockSeries::plain_means;
+      set_paired_interval(d, (baseline.blocks.*series)(s, measure),
+                          (alternative.blocks.*series)(o, measure), confidence);
+      if (measure == ComparedMeasure::cost_per_year) {
+        if (baseline.system.costs.currency != alternative.system.costs.currency) continue;
+        // The block means exclude fixed costs, which would make every block differ. Add them now.
+        const double fixed_cost =
+            fixed_cost_per_year(alternative.system) - fixed_cost_per_year(baseline.system);
+        if (!d.uses_separate_intervals)
+          d.difference = map_increasing(d.difference, [&](double x) { return x + fixed_cost; });
       }
-      if (from_branches) find_interval_with_branches(d);
-      allow_for_unseen(first, s, other, o, d);
-      found.push_back(std::move(d));
+      if (from_branches) set_interval_with_branches(d);
+      widen_for_unsampled_harm(baseline, s, alternative, o, d);
+      result.push_back(std::move(d));
     }
   }
-  return found;
+  return result;
 }
 
-Comparison compare(const std::vector<Design>& designs, const Campaign& campaign,
-                   const std::function<void(double share)>& progress) {
+Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
+                           const std::function<void(double share)>& progress) {
   CHECK(!campaign.precision, "designs that are compared have equally many runs");
-  Campaign whole = campaign;
-  whole.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
+  Campaign rounded = campaign;
+  rounded.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
   Comparison comparison;
   comparison.designs.resize(designs.size());
   for (std::size_t i = 0; i < designs.size(); ++i) {
     const System& system = *designs[i].system;
     ComparedDesign& design = comparison.designs[i];
     design.name = designs[i].name;
-    design.outcome.warm_up = prepare(system, whole);
+    design.outcome.warm_up = prepare_campaign(system, rounded);
     design.outcome.summary.services.resize(system.services.size());
     design.outcome.summary.groups.resize(system.groups.size());
   }
@@ -349,51 +374,52 @@ Comparison compare(const std::vector<Design>& designs, const Campaign& campaign,
     std::vector<std::unique_ptr<BlockWorker>> workers;
     for (std::size_t i = 0; i < designs.size(); ++i) {
       workers.push_back(
-          make_worker(*designs[i].system, whole, comparison.designs[i].outcome.warm_up));
+          make_worker(*designs[i].system, rounded, comparison.designs[i].outcome.warm_up));
     }
-    return std::make_unique<SideBySide>(std::move(workers));
+    return std::make_unique<ComparisonWorker>(std::move(workers));
   };
   std::vector<BlockSeries> blocks(designs.size());
-  const auto merge = [&](const Summary& summary, std::uint32_t) {
-    const auto& found = static_cast<const Blocks&>(summary);
+  const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
+    const auto& per_design = static_cast<const BlockPerDesign&>(summary);
     for (std::size_t i = 0; i < designs.size(); ++i) {
-      const auto& runs = static_cast<const RunsSummary&>(*found.of[i]);
+      const auto& runs = static_cast<const RunsSummary&>(*per_design.summaries[i]);
       comparison.designs[i].outcome.summary.merge(runs);
-      blocks[i].add(*designs[i].system, runs);
+      blocks[i].add_plain(*designs[i].system, runs);
     }
     const auto done = static_cast<double>(comparison.designs.front().outcome.summary.runs);
-    if (progress) progress(done / static_cast<double>(whole.runs));
+    if (progress) progress(done / static_cast<double>(rounded.runs));
   };
   BlocksPlan plan;
-  plan.runs = whole.runs;
-  plan.threads = whole.threads;
-  plan.interrupted = whole.interrupted;
-  plan.time_limit_s = whole.time_limit_s;
+  plan.max_runs = rounded.runs;
+  plan.threads = rounded.threads;
+  plan.interrupted = rounded.interrupted;
+  plan.time_limit_s = rounded.time_limit_s;
   const BlocksOutcome outcome =
       run_blocks(plan, make_workers, merge, [](std::uint64_t) { return false; });
   for (std::size_t i = 0; i < designs.size(); ++i) {
     ComparedDesign& design = comparison.designs[i];
-    design.outcome.stopped_by = outcome.stopped_by;
+    design.outcome.stop_reason = outcome.stop_reason;
     const System& system = *designs[i].system;
-    blocks[i].follow_branches();
-    design.outcome.owes_check = samples_rare_events(whole.sampling) && whole.branch_blocks == 0;
-    if (outcome.stopped_by == StoppedBy::runs && samples_rare_events(whole.sampling)) {
-      add_branches(system, whole, designs[i].topology, design.outcome, [&](const Progress& p) {
-        if (p.block->runs > 0) blocks[i].add_branches(system, *p.block);
+    blocks[i].prefer_branches();
+    design.outcome.needs_rare_cause_check =
+        samples_rare_events(rounded.sampling) && rounded.branch_blocks == 0;
+    if (outcome.stop_reason == StopReason::run_limit && samples_rare_events(rounded.sampling)) {
+      add_branches(system, rounded, designs[i].topology, design.outcome, [&](const Progress& p) {
+        if (p.last_block->runs > 0) blocks[i].add_branches(system, *p.last_block);
         if (progress) progress(1.0);
       });
     }
-    design.estimates = estimate(system, whole, design.outcome);
-    if (designs[i].topology != nullptr && design.outcome.stopped_by != StoppedBy::interrupt) {
-      warn_of_rare_causes(*designs[i].topology, system, whole, design.outcome, design.estimates);
+    design.estimates = estimate(system, rounded, design.outcome);
+    if (designs[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt) {
+      warn_of_rare_causes(*designs[i].topology, system, rounded, design.outcome, design.estimates);
     }
   }
   for (std::size_t i = 1; i < designs.size(); ++i) {
-    comparison.designs[i].differences = differences(
+    comparison.designs[i].differences = compute_differences(
         {*designs[0].system, comparison.designs[0].estimates, blocks[0]},
-        {*designs[i].system, comparison.designs[i].estimates, blocks[i]}, whole.confidence);
+        {*designs[i].system, comparison.designs[i].estimates, blocks[i]}, rounded.confidence);
   }
-  tell_alike(comparison.designs);
+  unify_rate_basis(comparison.designs);
   return comparison;
 }
 

@@ -1,4 +1,4 @@
-// Compare: several designs under common random numbers, with intervals on the differences.
+// Compares designs under common random numbers, with confidence intervals for their differences.
 #pragma once
 
 #include <functional>
@@ -9,112 +9,111 @@
 
 namespace nines {
 
-/// What is compared of a service.
-enum class Compared : unsigned char {
+enum class ComparedMeasure : unsigned char {
   unavailability,
   outages_per_year,
   lost_writes_per_year,
   failed_requests_per_year,
   cost_per_year
 };
-inline constexpr std::size_t kComparedMeasures = 5;
-/// "unavailability", as figures call it.
-const char* name_of(Compared measure);
+inline constexpr std::size_t kComparedMeasureCount = 5;
+/// Returns the key of the measure, such as "unavailability".
+const char* name_of(ComparedMeasure measure);
 
-/// What a system costs a year whatever befalls it.
-double sure_cost_per_year(const System& system);
+/// Returns the yearly capital and running costs, which do not depend on failures.
+double fixed_cost_per_year(const System& system);
 
-/// The variance of the difference of two series of blocks, had they had luck of their own, over
-/// that under common luck (Law, Simulation Modeling and Analysis, 2015, 11.2). Nothing where
-/// all blocks differ by the same.
-std::optional<double> variance_saved(const std::vector<double>& first,
-                                     const std::vector<double>& other);
+/// Returns the factor by which common random numbers reduce the variance of the difference of two
+/// series of block means (Law, "Simulation Modeling and Analysis", 2015, section 11.2). Returns
+/// nullopt if the difference is the same in all blocks.
+std::optional<double> variance_reduction(const std::vector<double>& baseline,
+                                         const std::vector<double>& alternative);
 
-/// What blocks of runs say one by one, in order: means over their runs. Of the cost, what chance
-/// adds to what is sure.
+/// The mean of each compared measure in each block of runs. Costs exclude the fixed costs.
 class BlockSeries {
  public:
-  void add(const System& system, const RunsSummary& block);
-  /// Adds a block of rare-event sampling. Its trunks repeat the plain block of its number.
+  void add_plain(const System& system, const RunsSummary& block);
+  /// Adds a block of rare-event sampling. Its trunks repeat the plain block with the same number.
   void add_branches(const System& system, const RunsSummary& block);
-  /// Makes `of` return the blocks of rare-event sampling, as soon as there are any.
-  void follow_branches() { follows_branches_ = true; }
-  bool has_branches() const { return follows_branches_ && !of_branches_.empty(); }
-  /// By block: of rare-event sampling if `has_branches`, else of plain runs.
-  const std::vector<double>& of(std::size_t service, Compared measure) const;
-  const std::vector<double>& plain(std::size_t service, Compared measure) const;
+  /// Makes `preferred_means` return the blocks of rare-event sampling once there are any.
+  void prefer_branches() { prefers_branches_ = true; }
+  bool has_branches() const { return prefers_branches_ && !branch_means_.empty(); }
+  /// Returns the block means of rare-event sampling if `has_branches`, otherwise of plain runs.
+  const std::vector<double>& preferred_means(std::size_t service, ComparedMeasure measure) const;
+  const std::vector<double>& plain_means(std::size_t service, ComparedMeasure measure) const;
 
  private:
-  void add_costs_of_branches();
+  void update_branch_costs();
 
-  bool follows_branches_ = false;
-  // By service and measure.
-  std::vector<std::vector<double>> plain_;
-  std::vector<std::vector<double>> of_branches_;
-  // By block.
-  std::vector<double> upkeep_;  ///< repairs and rents, which plain runs alone tell
-  std::vector<double> damage_;  ///< cost of downtime and lost writes, from rare-event sampling
+  bool prefers_branches_ = false;
+  // Both are indexed by `series_index(service, measure)`, then by block.
+  std::vector<std::vector<double>> plain_means_;
+  std::vector<std::vector<double>> branch_means_;
+  // Yearly costs, one value per block.
+  std::vector<double> upkeep_costs_;  ///< repairs and rents, from plain runs
+  std::vector<double> harm_costs_;    ///< downtime and lost writes, from rare-event sampling
 };
 
-/// How a design differs from the first one in one measure.
-struct Difference {
-  Compared measure = Compared::unavailability;
-  std::string service;  ///< empty: the whole topology
-  Estimate first;       ///< of the first design
-  Estimate other;
-  Estimate difference;  ///< the other less the first
-  /// The variance of the difference, had the designs had luck of their own, over that under common
-  /// luck; nothing where too few blocks of runs differ.
-  std::optional<double> variance_saved;
-  /// The difference was in too few blocks of runs for an interval of its own: the one shown is made
-  /// from those of both designs, and is wider.
-  bool from_both = false;
-  bool sure() const { return difference.low > 0 || difference.high < 0; }
+/// The difference in one measure between a design and the baseline, which is the first design.
+struct DesignDifference {
+  ComparedMeasure measure = ComparedMeasure::unavailability;
+  std::string service;  ///< empty if the measure covers the whole topology
+  Estimate baseline;
+  Estimate alternative;
+  Estimate difference;  ///< `alternative` - `baseline`
+  /// The factor by which common random numbers reduced the variance of the difference; nullopt if
+  /// the confidence interval is not a paired one.
+  std::optional<double> variance_reduction;
+  /// Too few blocks differed for a paired confidence interval, so a wider one was built from the
+  /// intervals of the two designs.
+  bool uses_separate_intervals = false;
+  bool is_significant() const { return difference.low > 0 || difference.high < 0; }
 };
 
 struct ComparedDesign {
   std::string name;
-  Outcome outcome;
+  CampaignOutcome outcome;
   Estimates estimates;
-  std::vector<Difference> differences;  ///< of the first design none
+  std::vector<DesignDifference> differences;  ///< from the baseline; empty for the baseline itself
 };
 
 struct Comparison {
   std::vector<ComparedDesign> designs;
 };
 
-/// A design to compare: services are matched by their names.
-struct Design {
+/// An input of `compare_designs`. Services are matched between designs by name.
+struct DesignToCompare {
   std::string name;
   const System* system = nullptr;
-  const Topology* topology = nullptr;  ///< see stopping.hpp
+  const Topology* topology = nullptr;  ///< for checks against cut sets; may be null
 };
 
-/// What is known of a design.
-struct DesignView {
+/// References to the results of one design.
+struct DesignResultView {
   const System& system;
   const Estimates& estimates;
   const BlockSeries& blocks;
 };
-/// The estimate of a measure, if the design has it.
-std::optional<Estimate> estimate_of(const Estimates& estimates, std::size_t service,
-                                    Compared measure);
-/// Services of the first topology that the other has not: there is nothing to compare them with.
-std::vector<std::string> missing_services(const Topology& first, const Topology& other);
-/// How one design differs from another, block by block as far as both have them. The interval of a
-/// difference also allows for harm that the blocks have not seen, and for designs with a warning.
-std::vector<Difference> differences(const DesignView& first, const DesignView& other,
-                                    double confidence);
+/// Returns the estimate of `measure` for a service, or nullopt if the design lacks the measure.
+std::optional<Estimate> compared_estimate(const Estimates& estimates, std::size_t service,
+                                          ComparedMeasure measure);
+/// Returns the services of `baseline` that `alternative` lacks, and that cannot be compared.
+std::vector<std::string> missing_services(const Topology& baseline, const Topology& alternative);
+/// Returns the differences between two designs, paired over the blocks that both have. Confidence
+/// intervals are widened for harm that the blocks have missed, and for sampling warnings.
+std::vector<DesignDifference> compute_differences(const DesignResultView& baseline,
+                                                  const DesignResultView& alternative,
+                                                  double confidence);
 
-/// Each design has the same number of runs and the same seed, so that whatever is called alike has
-/// the same luck in all of them. The designs take turns, block by block: if the comparison is
-/// interrupted, all have had equally many runs, perhaps none. Differences are taken by block of
-/// runs, which are independent: an interval is Student's t over the blocks (Law, "Simulation
-/// Modeling and Analysis", 2015, section 10.2.1, the paired-t interval, with blocks for
-/// replications). `campaign` must not stop by precision; its runs are rounded up to whole blocks.
-/// Rare-event sampling then checks each design, if the campaign allows it.
-/// `progress` is told the share of the runs that are done.
-Comparison compare(const std::vector<Design>& designs, const Campaign& campaign,
-                   const std::function<void(double share)>& progress = {});
+/// Simulates all designs with the same seed, so that components with the same name get the same
+/// random numbers. Designs alternate block by block, so after an interrupt all have equally many
+/// runs, possibly none. Confidence intervals are paired-t intervals with blocks as replications
+/// (Law, "Simulation Modeling and Analysis", 2015, section 10.2.1). Rare-event sampling then checks
+/// each design, if the campaign allows it.
+///
+/// `campaign` must have no precision; its runs are rounded up to whole blocks. `progress` receives
+/// the fraction of the runs that are done.
+Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
+                           const std::function<void(double share)>& progress = {});
 
 }  // namespace nines

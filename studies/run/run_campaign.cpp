@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "engine/base/deadline.hpp"
-#include "studies/estimate/effort.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/branches.hpp"
@@ -14,21 +14,23 @@
 namespace nines {
 namespace {
 
-constexpr double kLongestPlain_s = 5.0;   // effort, where no number of runs is given
-constexpr double kShortestCheck_s = 1.0;  // effort that a check of plain runs may always take
-constexpr std::uint64_t kRunsWorthACheck = 1000;
-constexpr double kWorthACheck_s = 1.0;
+constexpr double kMaxPlainCpu_s = 5.0;         // CPU budget if the user gives no number of runs
+constexpr double kMinRareCauseBudget_s = 1.0;  // CPU time that the rare-cause check may always use
+constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
+constexpr double kMinCpuForRareCauseCheck_s = 1.0;
 
 bool has_seen_harm(const RunsSummary& summary) {
-  return std::ranges::any_of(summary.services,
-                             [](const auto& s) { return s.down.x > 0 || s.unserved.x > 0; }) ||
-         std::ranges::any_of(summary.groups, [](const auto& g) { return g.losses.x > 0; });
+  return std::ranges::any_of(
+             summary.services,
+             [](const auto& s) { return s.downtime.x > 0 || s.failed_requests.x > 0; }) ||
+         std::ranges::any_of(summary.groups,
+                             [](const auto& g) { return g.write_loss_events.x > 0; });
 }
 
-class ExperimentRun {
+class CampaignRunner {
  public:
-  ExperimentRun(const System& system, const Campaign& campaign, const Topology* topology,
-                const std::function<void(const Progress&)>& progress, Outcome& outcome)
+  CampaignRunner(const System& system, const Campaign& campaign, const Topology* topology,
+                 const std::function<void(const Progress&)>& progress, CampaignOutcome& outcome)
       : system_(system),
         campaign_(campaign),
         topology_(topology),
@@ -36,10 +38,11 @@ class ExperimentRun {
         outcome_(outcome) {}
 
   void run() {
-    outcome_.warm_up = prepare(system_, campaign_);
+    outcome_.warm_up = prepare_campaign(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
-    outcome_.owes_check = samples_rare_events(campaign_.sampling) && campaign_.branch_blocks == 0;
+    outcome_.needs_rare_cause_check =
+        samples_rare_events(campaign_.sampling) && campaign_.branch_blocks == 0;
     if (campaign_.sampling == Sampling::as_needed ||
         campaign_.sampling == Sampling::plain_as_needed)
       return run_as_needed();
@@ -48,17 +51,18 @@ class ExperimentRun {
     if (!is_cut_short() && samples_rare_events(campaign_.sampling)) add_branches();
   }
 
-  /// Returns false if there is nothing to force, or the model does not allow it.
+  /// Runs rare-event sampling. Returns false if the method does not apply to the model.
   bool add_branches() {
     const Deadline deadline(campaign_.interrupted, time_left_s());
     plan_ = plan_branches(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
     if (deadline.cancelled()) {
-      const bool by_time = deadline.struck() == Deadline::Struck::time;
-      outcome_.stopped_by = by_time ? StoppedBy::time : StoppedBy::interrupt;
+      const bool by_time = deadline.reason() == Deadline::Reason::time_limit;
+      outcome_.stop_reason = by_time ? StopReason::time_limit : StopReason::interrupt;
       return true;
     }
     if (!plan_) {
-      outcome_.owes_check = outcome_.owes_check && !can_sample_rare_events(system_, campaign_);
+      outcome_.needs_rare_cause_check =
+          outcome_.needs_rare_cause_check && !can_sample_rare_events(system_, campaign_);
       report_branches({});
       return false;
     }
@@ -67,8 +71,9 @@ class ExperimentRun {
     } else if (samples_rare_events(campaign_.sampling)) {
       follow_stopping_rule();
     } else {
-      const double longest_s = std::max(kShortestCheck_s, effort_s(system_, outcome_.summary));
-      run_branches(kMostRuns, [&] { return !is_check_open(outcome_, longest_s); });
+      const double budget_s =
+          std::max(kMinRareCauseBudget_s, estimated_cpu_s(system_, outcome_.summary));
+      run_branches(kMaxRuns, [&] { return !should_continue_rare_cause_check(outcome_, budget_s); });
     }
     return true;
   }
@@ -77,89 +82,94 @@ class ExperimentRun {
   using Clock = std::chrono::steady_clock;
 
   void follow_stopping_rule() {
-    const StoppedBy of_plain_runs = outcome_.stopped_by;
-    NextRuns next = NextRuns::rare;
+    const StopReason plain_stop_reason = outcome_.stop_reason;
+    NextSampler next = NextSampler::rare_events;
     do {
-      const auto is_over = [&, kind = next] {
-        return (next = next_runs(system_, campaign_, outcome_)) != kind;
+      const auto should_switch = [&, kind = next] {
+        return (next = choose_next_sampler(system_, campaign_, outcome_)) != kind;
       };
-      if (next == NextRuns::rare) {
-        run_branches(kMostRuns - outcome_.branch_blocks * kRunsPerBlock, is_over);
+      if (next == NextSampler::rare_events) {
+        run_branches(kMaxRuns - outcome_.branch_blocks * kRunsPerBlock, should_switch);
       } else {
-        run_plain(campaign_.runs - outcome_.summary.runs, is_over);
+        run_plain(campaign_.runs - outcome_.summary.runs, should_switch);
       }
-    } while (next != NextRuns::none && outcome_.stopped_by == StoppedBy::precision);
-    if (!campaign_.precision && !is_cut_short()) outcome_.stopped_by = of_plain_runs;
+    } while (next != NextSampler::none && outcome_.stop_reason == StopReason::precision);
+    if (!campaign_.precision && !is_cut_short()) outcome_.stop_reason = plain_stop_reason;
   }
 
-  /// Runs until a precision or a time limit is reached.
+  /// Runs until the precision or the time limit is reached.
   void run_until_stopped() {
     const RunsSummary& summary = outcome_.summary;
     if (samples_rare_events(campaign_.sampling)) {
       run_plain(campaign_.runs, [&] {
-        return is_pilot_over(system_, summary) ||
-               (campaign_.precision && precise_enough(system_, campaign_, summary, topology_));
+        return can_start_branches(system_, summary) ||
+               (campaign_.precision &&
+                are_plain_runs_precise(system_, campaign_, summary, topology_));
       });
       if (is_cut_short() || add_branches()) return;
-      outcome_.stopped_by = StoppedBy::precision;
-      if (is_precise(system_, campaign_, outcome_, topology_)) return;
+      outcome_.stop_reason = StopReason::precision;
+      if (is_outcome_precise(system_, campaign_, outcome_, topology_)) return;
     }
     run_plain(campaign_.runs - summary.runs,
-              [&] { return is_precise(system_, campaign_, outcome_, topology_); });
+              [&] { return is_outcome_precise(system_, campaign_, outcome_, topology_); });
   }
 
   void run_as_needed() {
-    Campaign judged = campaign_;
-    judged.precision = kKnown;
+    Campaign with_precision = campaign_;
+    with_precision.precision = kDefaultPrecision;
     const RunsSummary& summary = outcome_.summary;
-    const auto is_known = [&] { return precise_enough(system_, judged, summary, topology_); };
-    run_plain(campaign_.runs,
-              [&] { return summary.runs < campaign_.runs && is_pilot_over(system_, summary); });
+    const auto is_precise_now = [&] {
+      return are_plain_runs_precise(system_, with_precision, summary, topology_);
+    };
+    run_plain(campaign_.runs, [&] {
+      return summary.runs < campaign_.runs && can_start_branches(system_, summary);
+    });
     if (is_cut_short()) return;
-    if (!is_known()) outcome_.stopped_by = StoppedBy::runs;
+    if (!is_precise_now()) outcome_.stop_reason = StopReason::run_limit;
     if (samples_rare_events(campaign_.sampling) && add_branches()) return;
-    while (!is_cut_short() && !is_known()) {
-      // Beyond `runs` only if the downtime will be known before the runs have taken long.
+    while (!is_cut_short() && !is_precise_now()) {
+      // Exceed `campaign_.runs` only if the precision is within reach of the CPU budget.
       const auto runs = static_cast<double>(summary.runs);
-      const double needed =
-          std::max(1.5 * runs, runs_until_known(system_, judged, summary, topology_));
+      const double needed = std::max(
+          1.5 * runs, runs_for_default_precision(system_, with_precision, summary, topology_));
       if (summary.runs < campaign_.runs) {
-        run_plain(campaign_.runs - summary.runs, is_known);
-      } else if (needed / runs * effort_s(system_, summary) <= kLongestPlain_s) {
-        run_plain(static_cast<std::uint64_t>(needed - runs), is_known);
-        if (!is_cut_short() && is_known()) outcome_.stopped_by = StoppedBy::precision;
+        run_plain(campaign_.runs - summary.runs, is_precise_now);
+      } else if (needed / runs * estimated_cpu_s(system_, summary) <= kMaxPlainCpu_s) {
+        run_plain(static_cast<std::uint64_t>(needed - runs), is_precise_now);
+        if (!is_cut_short() && is_precise_now()) outcome_.stop_reason = StopReason::precision;
       } else {
         break;
       }
     }
   }
 
-  void run_plain(std::uint64_t more, const std::function<bool()>& enough) {
-    const BlocksPlan plan = blocks(outcome_.summary.runs, more);
-    const auto merge = [&](const Summary& block, std::uint32_t) {
-      const auto& found = static_cast<const RunsSummary&>(block);
-      outcome_.summary.merge(found);
+  void run_plain(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {
+    const BlocksPlan plan = make_blocks_plan(outcome_.summary.runs, extra_runs);
+    const auto merge = [&](const BlockSummary& block, std::uint32_t) {
+      const auto& block_summary = static_cast<const RunsSummary&>(block);
+      outcome_.summary.merge(block_summary);
       if (progress_)
-        progress_({outcome_.summary.runs, plan.first_run + more, &outcome_.summary, &found});
+        progress_({outcome_.summary.runs, plan.first_run + extra_runs, &outcome_.summary,
+                   &block_summary});
     };
-    outcome_.stopped_by =
+    outcome_.stop_reason =
         run_blocks(
             plan, [&] { return make_worker(system_, campaign_, outcome_.warm_up); }, merge,
-            [&](std::uint64_t) { return enough(); })
-            .stopped_by;
+            [&](std::uint64_t) { return should_stop(); })
+            .stop_reason;
   }
 
-  void run_branches(std::uint64_t runs, const std::function<bool()>& enough) {
-    const auto merge = [&](const Summary& block, std::uint32_t) {
+  void run_branches(std::uint64_t runs, const std::function<bool()>& should_stop) {
+    const auto merge = [&](const BlockSummary& block, std::uint32_t) {
       merge_branch_block(outcome_, static_cast<const RunsSummary&>(block));
       report_branches(static_cast<const RunsSummary&>(block));
     };
-    outcome_.stopped_by =
+    outcome_.stop_reason =
         run_blocks(
-            blocks(outcome_.branch_blocks * kRunsPerBlock, runs),
-            [&] { return make_worker(system_, campaign_, outcome_.warm_up, plan_); }, merge,
-            [&](std::uint64_t) { return enough(); })
-            .stopped_by;
+            make_blocks_plan(outcome_.branch_blocks * kRunsPerBlock, runs),
+            [&] { return make_branch_worker(system_, campaign_, outcome_.warm_up, plan_); }, merge,
+            [&](std::uint64_t) { return should_stop(); })
+            .stop_reason;
   }
 
   void report_branches(const RunsSummary& block) const {
@@ -168,14 +178,15 @@ class ExperimentRun {
     if (progress_) progress_({runs, runs, &outcome_.summary, &block, trunks});
   }
   bool is_cut_short() const {
-    return outcome_.stopped_by == StoppedBy::time || outcome_.stopped_by == StoppedBy::interrupt;
+    return outcome_.stop_reason == StopReason::time_limit ||
+           outcome_.stop_reason == StopReason::interrupt;
   }
   std::optional<double> time_left_s() const {
     if (!campaign_.time_limit_s) return std::nullopt;
-    const std::chrono::duration<double> spent = Clock::now() - begun_;
+    const std::chrono::duration<double> spent = Clock::now() - start_time_;
     return std::max(0.0, *campaign_.time_limit_s - spent.count());
   }
-  BlocksPlan blocks(std::uint64_t first_run, std::uint64_t runs) const {
+  BlocksPlan make_blocks_plan(std::uint64_t first_run, std::uint64_t runs) const {
     return {runs, first_run, campaign_.threads, campaign_.interrupted, time_left_s()};
   }
 
@@ -183,38 +194,38 @@ class ExperimentRun {
   const Campaign& campaign_;
   const Topology* topology_;
   const std::function<void(const Progress&)>& progress_;
-  Outcome& outcome_;
+  CampaignOutcome& outcome_;
   std::shared_ptr<const BranchPlan> plan_;
-  Clock::time_point begun_ = Clock::now();
+  Clock::time_point start_time_ = Clock::now();
 };
 
 }  // namespace
 
-Outcome run_campaign(const System& system, const Campaign& campaign,
-                     const std::function<void(const Progress&)>& progress,
-                     const Topology* topology) {
-  Outcome outcome;
-  ExperimentRun(system, campaign, topology, progress, outcome).run();
+CampaignOutcome run_campaign(const System& system, const Campaign& campaign,
+                             const std::function<void(const Progress&)>& progress,
+                             const Topology* topology) {
+  CampaignOutcome outcome;
+  CampaignRunner(system, campaign, topology, progress, outcome).run();
   return outcome;
 }
 
 void add_branches(const System& system, const Campaign& campaign, const Topology* topology,
-                  Outcome& outcome, const std::function<void(const Progress&)>& progress) {
-  ExperimentRun(system, campaign, topology, progress, outcome).add_branches();
+                  CampaignOutcome& outcome, const std::function<void(const Progress&)>& progress) {
+  CampaignRunner(system, campaign, topology, progress, outcome).add_branches();
 }
 
 void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
-                         const Outcome& outcome, Estimates& estimates) {
-  note_seldom_seen(topology, system, campaign, outcome.summary, estimates);
-  const bool is_cut_short = outcome.stopped_by == StoppedBy::interrupt || campaign.time_limit_s;
-  // The check would take many times as long as a few quick runs.
-  const bool is_quick =
-      outcome.summary.runs < kRunsWorthACheck && effort_s(system, outcome.summary) < kWorthACheck_s;
-  if (samples_rare_events(campaign.sampling) || campaign.questions.until_first_outage || is_quick ||
-      is_cut_short || !has_seen_harm(outcome.summary)) {
+                         const CampaignOutcome& outcome, Estimates& estimates) {
+  warn_from_cut_sets(topology, system, campaign, outcome.summary, estimates);
+  const bool is_cut_short = outcome.stop_reason == StopReason::interrupt || campaign.time_limit_s;
+  // After only a few quick runs, the rare-cause check would take many times as long as they did.
+  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
+                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
+  if (samples_rare_events(campaign.sampling) || campaign.measure_options.until_first_outage ||
+      is_quick || is_cut_short || !has_seen_harm(outcome.summary)) {
     return;
   }
-  Outcome checked = outcome;
+  CampaignOutcome checked = outcome;
   add_branches(system, campaign, &topology, checked);
   if (checked.branches) warn_of_undersampled(system, campaign, checked, estimates);
 }

@@ -8,104 +8,107 @@
 namespace nines {
 namespace {
 
-/// Writes the fields that charts read, or reads them: one list for both ways.
-template <class Bytes>
-class Charted {
+/// Writes or reads the fields that charts need. One list of fields serves both directions.
+template <class ByteStream>
+class ChartDataCodec {
  public:
-  explicit Charted(Bytes& bytes) : bytes_(bytes) {}
+  explicit ChartDataCodec(ByteStream& bytes) : bytes_(bytes) {}
 
   template <class... Values>
   void operator()(Values&... values) {
-    (pass(values), ...);
+    (transfer(values), ...);
   }
 
  private:
-  static constexpr bool kWrites = std::is_same_v<Bytes, ByteWriter>;
+  static constexpr bool kIsWriter = std::is_same_v<ByteStream, ByteWriter>;
 
-  void pass(double& value) {
-    if constexpr (kWrites) {
-      bytes_.number(value);
+  void transfer(double& value) {
+    if constexpr (kIsWriter) {
+      bytes_.write_double(value);
     } else {
-      value = bytes_.number();
+      value = bytes_.read_double();
     }
   }
-  void pass(std::string& text) {
-    if constexpr (kWrites) {
-      bytes_.text(text);
+  void transfer(std::string& text) {
+    if constexpr (kIsWriter) {
+      bytes_.write_string(text);
     } else {
-      text = bytes_.text();
+      text = bytes_.read_string();
     }
   }
-  /// Returns the count that was written or read.
-  std::size_t count(std::size_t written) {
-    if constexpr (kWrites) {
-      bytes_.count(written);
+  /// Writes `size` or reads a count, and returns the value that was transferred.
+  std::size_t transfer_count(std::size_t size) {
+    if constexpr (kIsWriter) {
+      bytes_.write_varint(size);
     } else {
-      written = bytes_.size();
+      size = bytes_.read_length();
     }
-    return written;
+    return size;
   }
-  void pass(bool& truth) { truth = count(truth ? 1 : 0) != 0; }
+  void transfer(bool& flag) { flag = transfer_count(flag ? 1 : 0) != 0; }
   template <class T>
-  void pass(std::vector<T>& list) {
-    list.resize(count(list.size()));
-    for (T& item : list) pass(item);
+  void transfer(std::vector<T>& list) {
+    list.resize(transfer_count(list.size()));
+    for (T& item : list) transfer(item);
   }
   template <class T>
-  void pass(std::optional<T>& value) {
-    if (count(value ? 1 : 0) != 0) pass(value ? *value : value.emplace());
+  void transfer(std::optional<T>& value) {
+    if (transfer_count(value ? 1 : 0) != 0) transfer(value ? *value : value.emplace());
   }
-  void pass(Estimate& e) { (*this)(e.value, e.low, e.high); }
-  void pass(Quantiles& q) { (*this)(q.p50, q.p95); }
-  void pass(BlameShare& blame) { (*this)(blame.names, blame.share); }
-  void pass(ConvergencePoint& point) { (*this)(point.runs, point.availability); }
-  void pass(LossEstimates& losses) { (*this)(losses.counted, losses.lost_writes_per_year); }
-  void pass(GroupEstimates& group) { (*this)(group.name, group.losses); }
-  void pass(ServiceEstimates& s) {
-    (*this)(s.none_seen, s.downtime_quantiles_s, s.outages_per_year, s.outage_length_quantiles_s,
-            s.by_cause, s.by_origin, s.by_work, s.name);
+  void transfer(Estimate& e) { (*this)(e.value, e.low, e.high); }
+  void transfer(Quantiles& q) { (*this)(q.p50, q.p95); }
+  void transfer(CauseShare& cause) { (*this)(cause.names, cause.share); }
+  void transfer(ConvergencePoint& point) { (*this)(point.runs, point.availability); }
+  void transfer(LossEstimates& losses) {
+    (*this)(losses.has_write_rate, losses.lost_writes_per_year);
   }
-  void pass(RunResult& r) {
+  void transfer(GroupEstimates& group) { (*this)(group.name, group.losses); }
+  void transfer(ServiceEstimates& s) {
+    (*this)(s.no_downtime_seen, s.downtime_quantiles_s, s.outages_per_year,
+            s.outage_duration_quantiles_s, s.downtime_by_cause, s.downtime_by_category,
+            s.downtime_by_crew_phase, s.name);
+  }
+  void transfer(RunResult& r) {
     Campaign& campaign = r.campaign;
-    (*this)(campaign.horizon_s, campaign.confidence, campaign.questions.availability_objective,
-            campaign.questions.rto_s);
-    (*this)(r.estimates.per.run, r.estimates.per.run_y, r.estimates.services, r.estimates.groups,
-            r.groups, r.convergence);
+    (*this)(campaign.horizon_s, campaign.confidence,
+            campaign.measure_options.availability_objective, campaign.measure_options.rto_s);
+    (*this)(r.estimates.rate_basis.is_per_run, r.estimates.rate_basis.run_length_years,
+            r.estimates.services, r.estimates.groups, r.group_names, r.convergence);
   }
 
-  Bytes& bytes_;
+  ByteStream& bytes_;
 };
 
 }  // namespace
 
-std::string charted_bytes(const RunResult& result) {
-  const RunsSummary& seen = result.outcome.summary;
-  RunResult first{
-      result.topology, result.campaign, {}, {}, result.groups, {result.convergence.front()}};
-  first.estimates.per = result.estimates.per;
-  first.estimates.services = {result.estimates.services.front()};
-  first.estimates.groups = result.estimates.groups;
+std::string serialize_chart_data(const RunResult& result) {
+  const RunsSummary& full_summary = result.outcome.summary;
+  RunResult chart_data{result.topology_name,        result.campaign, {}, {}, result.group_names,
+                       {result.convergence.front()}};
+  chart_data.estimates.rate_basis = result.estimates.rate_basis;
+  chart_data.estimates.services = {result.estimates.services.front()};
+  chart_data.estimates.groups = result.estimates.groups;
   const ServiceObjectives objectives =
-      result.campaign.questions.of(first.estimates.services[0].name);
-  first.campaign.questions.availability_objective = objectives.availability;
-  first.campaign.questions.rto_s = objectives.rto_s;
+      result.campaign.measure_options.objectives_for(chart_data.estimates.services[0].name);
+  chart_data.campaign.measure_options.availability_objective = objectives.availability;
+  chart_data.campaign.measure_options.rto_s = objectives.rto_s;
   RunsSummary summary;
-  summary.runs = seen.runs;
-  summary.services = {seen.services.front()};
-  for (const GroupSummary& group : seen.groups)
-    summary.groups.emplace_back().loss_writes = group.loss_writes;
+  summary.runs = full_summary.runs;
+  summary.services = {full_summary.services.front()};
+  for (const GroupSummary& group : full_summary.groups)
+    summary.groups.emplace_back().loss_sizes = group.loss_sizes;
   ByteWriter bytes;
-  Charted<ByteWriter>{bytes}(first);
-  bytes.text(to_bytes(summary));
-  return bytes.take();
+  ChartDataCodec<ByteWriter>{bytes}(chart_data);
+  bytes.write_string(serialize_summary(summary));
+  return bytes.take_bytes();
 }
 
-RunResult from_charted_bytes(std::string_view bytes) {
-  ByteReader from(bytes);
+RunResult deserialize_chart_data(std::string_view bytes) {
+  ByteReader reader(bytes);
   RunResult result;
-  Charted<ByteReader>{from}(result);
-  result.outcome.summary = from_bytes(from.text());
-  from.end();
+  ChartDataCodec<ByteReader>{reader}(result);
+  result.outcome.summary = deserialize_summary(reader.read_string());
+  reader.expect_end();
   return result;
 }
 

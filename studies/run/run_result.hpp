@@ -1,4 +1,4 @@
-// The result of a campaign with how its estimates came in: what charts are drawn from.
+// The result of a campaign, with the convergence history that charts need.
 #pragma once
 
 #include <string>
@@ -9,27 +9,26 @@
 
 namespace nines {
 
-/// How the estimate of one service went, while the runs came in.
+/// The availability estimate of one service after `runs` runs.
 struct ConvergencePoint {
   double runs = 0.0;
   Estimate availability;
 };
 
-/// One run of a campaign, or as much of it as there is, with what charts are made of.
+/// The final or intermediate result of a campaign.
 struct RunResult {
-  std::string topology;
+  std::string topology_name;
   Campaign campaign;
-  Outcome outcome;
+  CampaignOutcome outcome;
   Estimates estimates;
-  std::vector<std::string> groups;  ///< names, by group of the outcome
-  /// By service, as the runs came in.
+  std::vector<std::string> group_names;  ///< parallel to `outcome.summary.groups`
+  /// For each charted service, the history of its estimate.
   std::vector<std::vector<ConvergencePoint>> convergence;
 };
 
-/// What the charts of the first service need of a result, on its way to the program that draws
-/// them.
-std::string charted_bytes(const RunResult& result);
-/// A result that has no more than that. Throws std::runtime_error if the bytes are damaged.
-RunResult from_charted_bytes(std::string_view bytes);
+/// Serialises the data for the charts of the first service, for the program that draws them.
+std::string serialize_chart_data(const RunResult& result);
+/// Returns a result with only the chart data. Throws std::runtime_error if `bytes` is corrupt.
+RunResult deserialize_chart_data(std::string_view bytes);
 
 }  // namespace nines

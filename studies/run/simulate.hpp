@@ -1,5 +1,6 @@
 // The entry point for simulating one topology. The command line, the GUI, lessons, C++ and Python
-// all call it, so they report the same figures and the same warnings.
+// all call it, so they report the same estimates and warnings. In this folder, run_campaign.hpp
+// schedules the runs, stopping.hpp has the stopping rules, and compare.hpp compares designs.
 #pragma once
 
 #include <functional>
@@ -9,17 +10,17 @@
 
 namespace nines {
 
-/// Called after each block of runs. `result_so_far` estimates from the plain runs that have ended;
-/// it is slow, and valid only during the call.
+/// Called after each block of runs. `result_so_far` computes estimates from the finished plain
+/// runs; it is slow, and valid only during the call.
 using OnProgress =
     std::function<void(const Progress&, const std::function<RunResult()>& result_so_far)>;
 
-/// Runs the campaign, estimates every figure, and notes the causes that the runs have undersampled.
-/// An interrupted campaign returns the runs that had ended, possibly none.
+/// Runs the campaign, estimates every measure, and warns of undersampled causes. An interrupted
+/// campaign returns the runs that had finished, possibly none.
 ///
-/// Throws std::invalid_argument if the campaign is impossible or does not suit the topology, and
-/// EndlessLoop if the model never leaves an instant.
-RunResult simulate(const Prepared& topology, const Campaign& campaign,
+/// Throws std::invalid_argument if the campaign is invalid or does not suit the topology, and
+/// `EndlessLoop` if simulated time stops advancing.
+RunResult simulate(const PreparedTopology& topology, const Campaign& campaign,
                    const OnProgress& on_progress = {});
 
 }  // namespace nines

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/effort.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/branch_summary.hpp"
@@ -16,29 +16,29 @@
 namespace nines {
 namespace {
 
-constexpr std::uint64_t kFewestRunsWithOutage = 100;  // before a precision is judged
-constexpr double kFewestThatCarry = 100.0;            // of fewer, another run may be worse than all
-constexpr double kKnownWell = 0.05;                   // half-width, as a share of the figure
-// Effort. docs/trust/rare-outages.md explains these limits.
-constexpr double kLongestPilot_s = 1.2;
-constexpr double kShortestBranches_s = 0.08;
-constexpr double kToKnowWell_s = 0.6;
-constexpr double kToKnowLosses_s = 1.2;
-constexpr double kLongBranches_s = 3.0;
-constexpr double kLongestBranches_s = 12.0;  // where that is likely to make the downtime known
+constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precision is judged
+constexpr double kMinEffectiveRuns = 100.0;  // with fewer, one more run may outweigh all others
+constexpr double kFinePrecision = 0.05;      // relative half-width
+// Limits on estimated CPU time. docs/trust/rare-outages.md explains them.
+constexpr double kInitialPlainBudget_s = 1.2;
+constexpr double kMinBranchCpu_s = 0.08;
+constexpr double kFinePrecisionBudget_s = 0.6;
+constexpr double kLossPrecisionBudget_s = 1.2;
+constexpr double kBranchBudget_s = 3.0;
+constexpr double kExtendedBranchBudget_s = 12.0;  // used if likely to reach the precision
 
-bool do_branches_estimate(const std::string& measure) {
+bool is_estimated_by_branches(const std::string& measure) {
   constexpr std::array kKeys{"unavailability", "downtime_per_year_s", "outages_per_year",
                              "outage_duration_s", "failed_requests_per_year"};
-  return is_of_losses(measure) || std::ranges::find(kKeys, measure) != kKeys.end();
+  return is_loss_measure(measure) || std::ranges::find(kKeys, measure) != kKeys.end();
 }
 
-double branch_effort_s(const Outcome& outcome) {
+double branch_cpu_s(const CampaignOutcome& outcome) {
   return 1e-6 * static_cast<double>(outcome.branches->events);
 }
 
-bool all_within(const Estimates& estimates, const std::string& measure, double precision) {
-  const auto all = estimates_of(estimates, measure);
+bool all_reach_precision(const Estimates& estimates, const std::string& measure, double precision) {
+  const auto all = estimates_for_measure(estimates, measure);
   if (all.empty()) {
     throw std::invalid_argument(
         fmt::format("precision of {}: nothing in the topology has it", measure));
@@ -50,7 +50,7 @@ bool all_within(const Estimates& estimates, const std::string& measure, double p
 
 bool may_destroy_data(const CompiledGroup& group) {
   for (const CompiledGroup::Member& member : group.members) {
-    for (const CompiledComponent* leaf : leaves_of(member)) {
+    for (const CompiledComponent* leaf : leaf_components(member)) {
       const auto destroys = [](const CompiledMode& mode) { return mode.destroys_data; };
       if (std::ranges::any_of(leaf->modes, destroys)) return true;
     }
@@ -58,202 +58,220 @@ bool may_destroy_data(const CompiledGroup& group) {
   return false;
 }
 
-/// Returns by which factor the branches must grow until the downtime that was seen is so precise.
-double times_until(const Estimates& estimates, double precision) {
-  double times = 0.0;
+/// Returns the factor by which the number of branches must grow for downtime to reach `precision`.
+double required_growth_factor(const Estimates& estimates, double precision) {
+  double growth = 0.0;
   for (const ServiceEstimates& s : estimates.services) {
-    if (s.none_seen) continue;
-    const bool by_branches = s.runs_with_copies > 0;
-    const double too_wide =
-        relative_half_width(s.unavailability) / (by_branches ? precision : kKnown);
-    times = std::max(
-        {times, too_wide * too_wide, by_branches ? kFewestThatCarry / s.carried_by_runs : 0.0});
+    if (s.no_downtime_seen) continue;
+    const bool by_branches = s.runs_with_branches > 0;
+    const double width_ratio =
+        relative_half_width(s.unavailability) / (by_branches ? precision : kDefaultPrecision);
+    growth = std::max({growth, width_ratio * width_ratio,
+                       by_branches ? kMinEffectiveRuns / s.effective_runs : 0.0});
   }
-  return times;
+  return growth;
 }
 
-/// Whether the losses and failed requests that the branches have seen at all are known.
-bool are_losses_known(const System& system, const RunsSummary& branches,
-                      const Estimates& estimates) {
-  const auto is_known = [](const PairSums& seen, const Estimate& e) {
-    return seen.x == 0 || relative_half_width(e) <= kKnown;
+/// True if all losses and failed requests that the branches saw have reached `kDefaultPrecision`.
+bool are_losses_precise(const System& system, const RunsSummary& branches,
+                        const Estimates& estimates) {
+  const auto is_precise = [](const PairSums& sums, const Estimate& e) {
+    return sums.x == 0 || relative_half_width(e) <= kDefaultPrecision;
   };
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     const std::optional<Estimate>& failed = estimates.services[s].failed_requests_per_year;
-    if (failed && !is_known(branches.services[s].unserved, *failed)) return false;
+    if (failed && !is_precise(branches.services[s].failed_requests, *failed)) return false;
   }
-  for (std::size_t g = 0, told = 0; g < system.groups.size(); ++g) {
-    if (!system.groups[g].tells()) continue;
-    const std::optional<LossEstimates>& losses = estimates.groups[told++].losses;
+  for (std::size_t g = 0, next_group = 0; g < system.groups.size(); ++g) {
+    if (!system.groups[g].has_measures()) continue;
+    const std::optional<LossEstimates>& losses = estimates.groups[next_group++].losses;
     if (!losses) continue;
-    const GroupSummary& seen = branches.groups[g];
-    if (!is_known(seen.data_losses, losses->data_losses_per_year)) return false;
-    if (losses->counted && !is_known(seen.lost_writes, losses->lost_writes_per_year)) return false;
+    const GroupSummary& sums = branches.groups[g];
+    if (!is_precise(sums.data_losses, losses->data_losses_per_year)) return false;
+    if (losses->has_write_rate && !is_precise(sums.lost_writes, losses->lost_writes_per_year))
+      return false;
   }
   return true;
 }
 
 bool has_disagreement(const Estimates& estimates) {
-  const auto any_in = [](const std::vector<SeldomSeen>& warnings) {
-    return std::ranges::count(warnings, SeldomSeen::Reason::disagreement, &SeldomSeen::reason) > 0;
+  const auto contains_disagreement = [](const std::vector<SamplingWarning>& warnings) {
+    return std::ranges::count(warnings, SamplingWarning::Reason::disagreement,
+                              &SamplingWarning::reason) > 0;
   };
-  return std::ranges::any_of(estimates.services, any_in, &ServiceEstimates::seldom) ||
-         std::ranges::any_of(estimates.groups, any_in, warnings_of);
+  return std::ranges::any_of(estimates.services, contains_disagreement,
+                             &ServiceEstimates::warnings) ||
+         std::ranges::any_of(estimates.groups, contains_disagreement, warnings_of);
 }
 
-/// Drops the services that cannot go down: their downtime is as precise as can be.
-void drop_infallible(const System& system, Estimates& estimates) {
+/// Removes the services that cannot go down, because their downtime is exactly 0.
+void drop_never_down_services(const System& system, Estimates& estimates) {
   std::vector<ServiceEstimates>& services = estimates.services;
   for (std::size_t s = services.size(); s-- > 0;) {
-    if (services[s].none_seen && is_never_down(system, s))
+    if (services[s].no_downtime_seen && is_never_down(system, s))
       services.erase(services.begin() + static_cast<std::ptrdiff_t>(s));
   }
 }
 
-bool reaches_precision(const System& system, const Campaign& campaign, const Outcome& outcome,
-                       Estimates estimates) {
-  const bool is_of_outages =
-      do_branches_estimate(campaign.precision_of) && !is_of_losses(campaign.precision_of);
-  for (std::size_t s = 0; s < estimates.services.size() && is_of_outages; ++s) {
+bool reaches_precision(const System& system, const Campaign& campaign,
+                       const CampaignOutcome& outcome, Estimates estimates) {
+  const bool is_outage_measure = is_estimated_by_branches(campaign.precision_measure) &&
+                                 !is_loss_measure(campaign.precision_measure);
+  for (std::size_t s = 0; s < estimates.services.size() && is_outage_measure; ++s) {
     const ServiceEstimates& service = estimates.services[s];
-    const bool has_few = service.runs_with_copies > 0
-                             ? service.carried_by_runs < kFewestThatCarry
-                             : outcome.summary.services[s].runs_with_outage < kFewestRunsWithOutage;
-    if (has_few && !service.none_seen && !service.part_of) return false;
+    const bool has_few_samples =
+        service.runs_with_branches > 0
+            ? service.effective_runs < kMinEffectiveRuns
+            : outcome.summary.services[s].runs_with_outage < kMinRunsWithOutage;
+    if (has_few_samples && !service.no_downtime_seen && !service.parent) return false;
   }
-  if (is_of_outages) drop_infallible(system, estimates);
+  if (is_outage_measure) drop_never_down_services(system, estimates);
   return estimates.services.empty() ||
-         all_within(estimates, campaign.precision_of, *campaign.precision);
+         all_reach_precision(estimates, campaign.precision_measure, *campaign.precision);
 }
 
-/// Returns the estimator that narrows the least precise figure with less CPU time.
-NextRuns more_efficient(const System& system, const Campaign& campaign, const Outcome& outcome,
-                        const Estimates& estimates) {
-  if (!do_branches_estimate(campaign.precision_of)) return NextRuns::plain;
-  const Estimators both = estimate_apart(system, campaign, outcome, Detail::means);
-  const auto plain = estimates_of(both.plain, campaign.precision_of);
-  const auto rare = estimates_of(both.rare, campaign.precision_of);
-  const auto used = estimates_of(estimates, campaign.precision_of);
-  const auto width_of = [](const std::optional<Estimate>& e) {
+/// Returns the sampler that narrows the widest confidence interval with less CPU time.
+NextSampler more_efficient_sampler(const System& system, const Campaign& campaign,
+                                   const CampaignOutcome& outcome, const Estimates& estimates) {
+  if (!is_estimated_by_branches(campaign.precision_measure)) return NextSampler::plain;
+  const SeparateEstimates both = estimate_separately(system, campaign, outcome, Detail::means);
+  const auto plain = estimates_for_measure(both.plain, campaign.precision_measure);
+  const auto rare = estimates_for_measure(both.from_branches, campaign.precision_measure);
+  const auto used = estimates_for_measure(estimates, campaign.precision_measure);
+  const auto half_width_of = [](const std::optional<Estimate>& e) {
     return e ? relative_half_width(*e) : kNever;
   };
-  const double effort_ratio = effort_s(system, outcome.summary) / branch_effort_s(outcome);
+  const double cpu_ratio = estimated_cpu_s(system, outcome.summary) / branch_cpu_s(outcome);
   double widest = 0.0;
-  NextRuns next = NextRuns::rare;
+  NextSampler next = NextSampler::rare_events;
   for (std::size_t i = 0; i < std::min({plain.size(), rare.size(), used.size()}); ++i) {
-    if (width_of(used[i]) == kNever || width_of(used[i]) <= widest) continue;
-    widest = width_of(used[i]);
-    const double of_plain = width_of(plain[i]);
+    if (half_width_of(used[i]) == kNever || half_width_of(used[i]) <= widest) continue;
+    widest = half_width_of(used[i]);
+    const double plain_width = half_width_of(plain[i]);
     const bool is_cheaper =
-        of_plain < 1.0 && of_plain * std::sqrt(effort_ratio) < width_of(rare[i]);
-    // Related figures decide the estimator together, so the cheaper one may never be used.
-    next =
-        is_cheaper && (widest == of_plain || effort_ratio < 2.0) ? NextRuns::plain : NextRuns::rare;
+        plain_width < 1.0 && plain_width * std::sqrt(cpu_ratio) < half_width_of(rare[i]);
+    // Related measures share one estimator, so results of the cheaper sampler may go unused.
+    next = is_cheaper && (widest == plain_width || cpu_ratio < 2.0) ? NextSampler::plain
+                                                                    : NextSampler::rare_events;
   }
   return next;
 }
 
-/// The rule without a precision or a time limit.
-bool is_known_enough(const System& system, const Outcome& outcome, Estimates estimates) {
-  const double spent_s = branch_effort_s(outcome);
-  if (spent_s < kLongBranches_s && has_disagreement(estimates)) return false;
-  drop_infallible(system, estimates);
-  if (spent_s < kToKnowWell_s) {
-    if (std::ranges::any_of(estimates.services, &ServiceEstimates::none_seen)) return false;
-    if (times_until(estimates, kKnownWell) > 1.0) return false;
+/// The stopping rule for rare-event sampling if there is neither a precision nor a time limit.
+bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
+                                 Estimates estimates) {
+  const double spent_s = branch_cpu_s(outcome);
+  if (spent_s < kBranchBudget_s && has_disagreement(estimates)) return false;
+  drop_never_down_services(system, estimates);
+  if (spent_s < kFinePrecisionBudget_s) {
+    if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
+    if (required_growth_factor(estimates, kFinePrecision) > 1.0) return false;
   }
-  const double times = times_until(estimates, kKnown);
-  return times <= 1.0 || (spent_s >= kLongBranches_s && times * spent_s > kLongestBranches_s);
+  const double growth = required_growth_factor(estimates, kDefaultPrecision);
+  return growth <= 1.0 ||
+         (spent_s >= kBranchBudget_s && growth * spent_s > kExtendedBranchBudget_s);
 }
 
 }  // namespace
 
-bool precise_enough(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                    const Topology* topology) {
+bool are_plain_runs_precise(const System& system, const Campaign& campaign,
+                            const RunsSummary& summary, const Topology* topology) {
   const auto is_narrow = [&](const Estimate& e) {
     return 0.5 * (e.high - e.low) <= *campaign.precision * e.value;
   };
-  const std::string& of = campaign.precision_of;
-  if (of == "unavailability" || of == "outages_per_year" || of == "outage_duration_s") {
+  const std::string& measure = campaign.precision_measure;
+  if (measure == "unavailability" || measure == "outages_per_year" ||
+      measure == "outage_duration_s") {
     return std::ranges::all_of(
                summary.services,
                [&](const ServiceSummary& service) {
                  const auto s = static_cast<std::size_t>(&service - summary.services.data());
                  if (service.runs_with_downtime == 0 && is_never_down(system, s)) return true;
-                 return service.runs_with_outage >= kFewestRunsWithOutage &&
-                        is_narrow(estimate_for_precision(system, campaign, summary, service));
+                 return service.runs_with_outage >= kMinRunsWithOutage &&
+                        is_narrow(estimate_precision_measure(system, campaign, summary, service));
                }) &&
-           (topology == nullptr || campaign.ends_in_doubt ||
-            runs_past_doubt(*topology, system, campaign, summary) == 0);
+           (topology == nullptr || campaign.uses_legacy_stopping ||
+            runs_to_clear_warnings(*topology, system, campaign, summary) == 0);
   }
-  return all_within(estimate(system, campaign, summary), of, *campaign.precision);
+  return all_reach_precision(estimate(system, campaign, summary), measure, *campaign.precision);
 }
 
-double runs_until_known(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                        const Topology* topology) {
-  Campaign judged = campaign;
-  judged.precision_of = "unavailability";
-  double runs = topology != nullptr ? runs_past_doubt(*topology, system, judged, summary) : 0.0;
+double runs_for_default_precision(const System& system, const Campaign& campaign,
+                                  const RunsSummary& summary, const Topology* topology) {
+  Campaign downtime_campaign = campaign;
+  downtime_campaign.precision_measure = "unavailability";
+  double runs = topology != nullptr
+                    ? runs_to_clear_warnings(*topology, system, downtime_campaign, summary)
+                    : 0.0;
   for (const ServiceSummary& service : summary.services) {
-    const double too_wide =
-        relative_half_width(estimate_for_precision(system, judged, summary, service)) / kKnown;
-    runs = std::max(runs, static_cast<double>(summary.runs) * too_wide * too_wide);
+    const double width_ratio = relative_half_width(estimate_precision_measure(
+                                   system, downtime_campaign, summary, service)) /
+                               kDefaultPrecision;
+    runs = std::max(runs, static_cast<double>(summary.runs) * width_ratio * width_ratio);
   }
   return runs;
 }
 
-bool is_of_losses(const std::string& measure) {
+bool is_loss_measure(const std::string& measure) {
   return measure == "lost_writes_per_year" || measure == "losses_per_year" ||
          measure == "data_losses_per_year";
 }
 
 bool has_rare_losses(const System& system, const RunsSummary& summary) {
-  // With so many the interval is about `kKnown`.
-  const double enough = std::min(4.0 / (kKnown * kKnown), 0.04 * static_cast<double>(summary.runs));
+  // This many losses give a relative half-width of about `kDefaultPrecision`.
+  const double min_effective_runs = std::min(4.0 / (kDefaultPrecision * kDefaultPrecision),
+                                             0.04 * static_cast<double>(summary.runs));
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     const CompiledGroup& group = system.groups[g];
-    if (!group.copies) continue;
-    const GroupSummary& seen = summary.groups[g];
-    if (group.copies->counted() && effective_sample_size(seen.lost_writes) < enough) return true;
-    if (may_destroy_data(group) && effective_sample_size(seen.data_losses) < enough) return true;
+    if (!group.replication) continue;
+    const GroupSummary& sums = summary.groups[g];
+    if (group.replication->has_workload() &&
+        effective_sample_size(sums.lost_writes) < min_effective_runs)
+      return true;
+    if (may_destroy_data(group) && effective_sample_size(sums.data_losses) < min_effective_runs)
+      return true;
   }
   return false;
 }
 
-bool is_pilot_over(const System& system, const RunsSummary& summary) {
-  return summary.runs >= kPilotRuns || effort_s(system, summary) >= kLongestPilot_s;
+bool can_start_branches(const System& system, const RunsSummary& summary) {
+  return summary.runs >= kMaxInitialPlainRuns ||
+         estimated_cpu_s(system, summary) >= kInitialPlainBudget_s;
 }
 
-bool is_precise(const System& system, const Campaign& campaign, const Outcome& outcome,
-                const Topology* topology) {
+bool is_outcome_precise(const System& system, const Campaign& campaign,
+                        const CampaignOutcome& outcome, const Topology* topology) {
   if (!campaign.precision) return false;
   if (!outcome.branches) {
-    if (!precise_enough(system, campaign, outcome.summary, topology)) return false;
-    if (!outcome.owes_check) return true;
+    if (!are_plain_runs_precise(system, campaign, outcome.summary, topology)) return false;
+    if (!outcome.needs_rare_cause_check) return true;
   }
   return reaches_precision(system, campaign, outcome,
                            estimate(system, campaign, outcome, Detail::means));
 }
 
-bool is_check_open(const Outcome& outcome, double longest_s) {
-  return !are_rare_causes_checked(outcome) && branch_effort_s(outcome) < longest_s;
+bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s) {
+  return !are_rare_causes_checked(outcome) && branch_cpu_s(outcome) < max_cpu_s;
 }
 
-NextRuns next_runs(const System& system, const Campaign& campaign, const Outcome& outcome) {
-  const double spent_s = branch_effort_s(outcome);
-  if (spent_s < kShortestBranches_s || is_check_open(outcome)) return NextRuns::rare;
+NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
+                                const CampaignOutcome& outcome) {
+  const double spent_s = branch_cpu_s(outcome);
+  if (spent_s < kMinBranchCpu_s || should_continue_rare_cause_check(outcome))
+    return NextSampler::rare_events;
   const Estimates estimates = estimate(system, campaign, outcome, Detail::means);
-  if (spent_s < kToKnowLosses_s && !are_losses_known(system, *outcome.branches, estimates))
-    return NextRuns::rare;
+  if (spent_s < kLossPrecisionBudget_s && !are_losses_precise(system, *outcome.branches, estimates))
+    return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
-    return is_known_enough(system, outcome, estimates) ? NextRuns::none : NextRuns::rare;
+    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
+                                                                   : NextSampler::rare_events;
   }
   if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
-    return NextRuns::none;
-  // Trunks are plain runs, so with as many of them the branches see what the plain runs have seen.
+    return NextSampler::none;
+  // Trunks are plain runs, so with enough of them the branches see what the plain runs saw.
   if (has_disagreement(estimates) && outcome.branches->runs < 4 * outcome.summary.runs)
-    return NextRuns::rare;
-  return more_efficient(system, campaign, outcome, estimates);
+    return NextSampler::rare_events;
+  return more_efficient_sampler(system, campaign, outcome, estimates);
 }
 
 }  // namespace nines

@@ -1,44 +1,42 @@
-// Stopping rules: when the runs are enough, and which kind of runs comes next. Ask them only at the
-// block counts of `next_look`, so that results do not depend on the number of threads. `topology`
-// lets the cut sets show what plain runs may have missed; it may be null.
+// Stopping rules: when to stop, and which kind of run comes next. Evaluate them only at the block
+// counts of `next_precision_check`, so that results do not depend on the number of threads.
+// `topology` may be null; its cut sets reveal failures that the plain runs have missed.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
 
 namespace nines {
 
-inline constexpr std::uint64_t kPilotRuns = 10'000;  ///< plain runs before rare-event sampling
+inline constexpr std::uint64_t kMaxInitialPlainRuns = 10'000;  ///< before rare-event sampling
 
-/// Whether every estimate of that measure is as precise as the campaign asks. Of a service, an
-/// interval that is too narrow is not precise. Throws std::invalid_argument if nothing has the
-/// measure.
-bool precise_enough(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                    const Topology* topology);
+/// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An
+/// undersampled service is not precise. Throws std::invalid_argument if nothing has the measure.
+bool are_plain_runs_precise(const System& system, const Campaign& campaign,
+                            const RunsSummary& summary, const Topology* topology);
 
-/// About how many plain runs it takes until the downtime of all services is known to `kKnown`.
-double runs_until_known(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                        const Topology* topology);
-/// Whether a measure counts lost writes or losses, by its key.
-bool is_of_losses(const std::string& measure);
-/// Whether a group may lose writes or all data, and the runs have seen too few such losses.
+/// Returns roughly how many plain runs bring the downtime of all services to `kDefaultPrecision`.
+double runs_for_default_precision(const System& system, const Campaign& campaign,
+                                  const RunsSummary& summary, const Topology* topology);
+/// True if the measure with this key counts lost writes or loss events.
+bool is_loss_measure(const std::string& measure);
+/// True if some group can lose writes or all data, and the runs have seen too few such losses.
 bool has_rare_losses(const System& system, const RunsSummary& summary);
 
-/// Whether the plain runs are enough for rare-event sampling to begin: `kPilotRuns`, or fewer that
-/// have taken long.
-bool is_pilot_over(const System& system, const RunsSummary& summary);
+/// True once the plain runs have reached `kMaxInitialPlainRuns` or used up their CPU budget.
+bool can_start_branches(const System& system, const RunsSummary& summary);
 
-/// Whether the result has reached the precision of the campaign, with all that its intervals allow
-/// for.
-bool is_precise(const System& system, const Campaign& campaign, const Outcome& outcome,
-                const Topology* topology);
+/// True if `outcome` has reached `campaign.precision`, including any allowance for rare causes.
+bool is_outcome_precise(const System& system, const Campaign& campaign,
+                        const CampaignOutcome& outcome, const Topology* topology);
 
-/// Whether the check of the rare causes needs more branches and may still take time for them.
-bool is_check_open(const Outcome& outcome, double longest_s = 60.0);
+/// True if the check of rare causes needs more branches and has used less than `max_cpu_s`.
+bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s = 60.0);
 
-enum class NextRuns : unsigned char { none, plain, rare };
-/// Decides how an outcome with branches goes on. The rare causes are always checked first. With a
-/// precision or a time limit, the more efficient estimator then continues. Otherwise rare-event
-/// sampling continues until downtime and losses are known, or for a few seconds.
-NextRuns next_runs(const System& system, const Campaign& campaign, const Outcome& outcome);
+enum class NextSampler : unsigned char { none, plain, rare_events };
+/// Decides how to continue an outcome that has branches. Rare causes are always checked first. With
+/// a precision or a time limit, the more efficient estimator then continues. Otherwise rare-event
+/// sampling continues until downtime and losses are precise, or for a few seconds.
+NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
+                                const CampaignOutcome& outcome);
 
 }  // namespace nines

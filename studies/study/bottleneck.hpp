@@ -1,4 +1,4 @@
-// Bottleneck: the group whose load is largest against what its members can serve.
+// Static capacity checks: compares the load of each group with the capacity of its members.
 #pragma once
 
 #include <optional>
@@ -10,28 +10,28 @@ namespace nines {
 
 struct Bottleneck {
   std::string group;
-  double load_per_s = 0.0;  ///< at the busiest hour of the last month, without surges
+  double load_per_s = 0.0;  ///< in the busiest hour of the last month, without surges
   double capacity_per_s = 0.0;
-  std::string unit = {};  ///< what the load counts; empty: requests
-  /// "290/s against 90/s in 'web'"
-  std::string text() const;
+  std::string unit = {};  ///< the unit of the load; empty: requests
+  /// Returns a text such as "290/s against 90/s in 'web'".
+  std::string describe() const;
 };
 
-/// With everything up that is there at the end of a run of that length. Only groups count whose
-/// members all serve and all have a capacity; nothing if there is none with a load.
-std::optional<Bottleneck> bottleneck_of(const Topology& topology, double horizon_s);
+/// Returns the group with the highest utilisation at `horizon_s`, with all components up. Considers
+/// only groups that have a load, no standbys, and a capacity for every member.
+std::optional<Bottleneck> find_bottleneck(const Topology& topology, double horizon_s);
 
-/// A group that is too small for its load.
-struct Shortfall {
-  Bottleneck left;
-  std::string without;  ///< the domain or member that is lost; empty: with everything up
+/// A group whose capacity is below its load.
+struct CapacityShortfall {
+  Bottleneck bottleneck;
+  std::string lost_component;  ///< the failed domain or member; empty: all are up
 };
-/// The group that serves the smallest share of its load with everything up. If all groups are large
-/// enough: the same after the loss of one domain or member. A loss of all capacity does not count.
-std::optional<Shortfall> shortfall_of(const Topology& topology, double horizon_s);
+/// Returns the group that serves the smallest share of its load with all components up or, if all
+/// groups suffice, after the loss of one domain or member. Ignores a loss of all capacity.
+std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double horizon_s);
 
-/// A queue into which more comes than drains, on average over the last month: it only grows, and
-/// no member in front of it is ever full. The load is the mean one.
-std::optional<Bottleneck> growing_queue(const Topology& topology, double horizon_s);
+/// Returns a queue whose mean arrival rate in the last month is at least its drain rate, or
+/// nullopt. Such a queue grows without limit, though no member in front of it is ever saturated.
+std::optional<Bottleneck> find_unstable_queue(const Topology& topology, double horizon_s);
 
 }  // namespace nines

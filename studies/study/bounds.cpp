@@ -6,58 +6,63 @@
 namespace nines {
 namespace {
 
-Bound least_share(const std::string& measure, double share, double tolerance) {
+MeasureBound make_min_share_bound(const std::string& measure, double share, double tolerance) {
   if (measure == "unavailability") return {measure, 1.0 - share, tolerance * (1.0 - share)};
   return {measure, share, tolerance * (1.0 - share), true};
 }
 
 }  // namespace
 
-void add_bounds_of(const Topology& topology, double tolerance, std::vector<Bound>& bounds) {
+void add_objective_bounds(const Topology& topology, double tolerance,
+                          std::vector<MeasureBound>& bounds) {
   const auto add = [&](const std::string& measure,
                        std::optional<double> ServiceObjectives::*share) {
-    const std::optional<double> of_all = ServiceObjectives::in(topology.objectives.settings).*share;
-    Bound bound = least_share(measure, of_all.value_or(0.0), tolerance);
+    const std::optional<double> topology_target =
+        ServiceObjectives::from_settings(topology.objectives.settings).*share;
+    MeasureBound bound = make_min_share_bound(measure, topology_target.value_or(0.0), tolerance);
     for (const TopologyService& service : topology.services) {
-      const std::optional<double> own = service.objectives().*share;
-      if (!own) continue;
-      bound.own.push_back(least_share(measure, *own, tolerance));
-      bound.own.back().service = service.name;
+      const std::optional<double> service_target = service.objectives().*share;
+      if (!service_target) continue;
+      bound.service_overrides.push_back(make_min_share_bound(measure, *service_target, tolerance));
+      bound.service_overrides.back().service = service.name;
     }
-    const auto of_study = std::ranges::find(bounds, measure, &Bound::measure);
-    if (of_study != bounds.end()) {
-      of_study->own = std::move(bound.own);
-    } else if (of_all || !bound.own.empty()) {
+    const auto existing = std::ranges::find(bounds, measure, &MeasureBound::measure);
+    if (existing != bounds.end()) {
+      existing->service_overrides = std::move(bound.service_overrides);
+    } else if (topology_target || !bound.service_overrides.empty()) {
       bounds.push_back(std::move(bound));
     }
   };
-  const bool in_hours = ServiceHours::of(topology.objectives.settings) != nullptr &&
-                        std::ranges::count(bounds, "unavailability", &Bound::measure) == 0;
-  add(in_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability",
+  const bool uses_service_hours =
+      ServiceHours::from_settings(topology.objectives.settings) != nullptr &&
+      std::ranges::count(bounds, "unavailability", &MeasureBound::measure) == 0;
+  add(uses_service_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability",
       &ServiceObjectives::availability);
-  add("request_availability", &ServiceObjectives::requests);
+  add("request_availability", &ServiceObjectives::served_share);
 }
 
-std::vector<BoundEstimate> estimates_under(const Bound& bound, const Estimates& estimates) {
-  std::vector<BoundEstimate> all;
-  const auto add = [&](const Bound& that, const Estimates& some) {
-    for (const auto& estimate : estimates_of(some, bound.measure)) all.push_back({&that, estimate});
+std::vector<BoundEstimate> estimates_for_bound(const MeasureBound& bound,
+                                               const Estimates& estimates) {
+  std::vector<BoundEstimate> results;
+  const auto add = [&](const MeasureBound& applicable, const Estimates& subset) {
+    for (const auto& estimate : estimates_for_measure(subset, bound.measure))
+      results.push_back({&applicable, estimate});
   };
   for (const ServiceEstimates& service : estimates.services) {
     const std::optional<Estimate> sum = sum_over_groups(estimates, service, bound.measure);
-    if (sum) all.push_back({&bound, sum});
+    if (sum) results.push_back({&bound, sum});
   }
-  if (!all.empty()) return all;
-  if (bound.own.empty()) {
+  if (!results.empty()) return results;
+  if (bound.service_overrides.empty()) {
     add(bound, estimates);
-    return all;
+    return results;
   }
   for (const ServiceEstimates& service : estimates.services) {
-    Estimates one;
-    one.services = {service};
-    add(bound.of(service.name), one);
+    Estimates single_service;
+    single_service.services = {service};
+    add(bound.for_service(service.name), single_service);
   }
-  return all;
+  return results;
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Bounds of a plan that the objectives of a topology and of its services make.
+// Converts the objectives of a topology and its services into the bounds that a plan tests.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
@@ -6,16 +6,19 @@
 
 namespace nines {
 
-/// Adds those of availability and of requests. A bound of the study replaces that of the topology,
-/// and none of a service. `tolerance` is a share of what each leaves to 100 %.
-void add_bounds_of(const Topology& topology, double tolerance, std::vector<Bound>& bounds);
+/// Adds the bounds on availability and request availability. An existing entry of `bounds`
+/// overrides the topology's objective, but not a service's. `tolerance` is a share of 1 - target.
+void add_objective_bounds(const Topology& topology, double tolerance,
+                          std::vector<MeasureBound>& bounds);
 
-/// An estimate of the measure of a bound, and the bound that holds for it.
+/// An estimate, paired with the bound that applies to it.
 struct BoundEstimate {
-  const Bound* bound = nullptr;
+  const MeasureBound* bound = nullptr;
   std::optional<Estimate> estimate;
 };
-/// Of each service or group that has the measure. Counts of groups are summed for each service.
-std::vector<BoundEstimate> estimates_under(const Bound& bound, const Estimates& estimates);
+/// Returns one entry for each service or group that has the measure of `bound`. Measures that count
+/// events of groups are summed over the groups of each service.
+std::vector<BoundEstimate> estimates_for_bound(const MeasureBound& bound,
+                                               const Estimates& estimates);
 
 }  // namespace nines

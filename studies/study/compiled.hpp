@@ -1,4 +1,4 @@
-// Compiled designs: each made once, when someone needs it, and shared by all who do.
+// Compiles the designs of a study on demand, caches them, and simulates blocks of their runs.
 #pragma once
 
 #include <map>
@@ -16,92 +16,96 @@ namespace nines {
 
 /// A design that is ready to be simulated.
 struct CompiledDesign {
-  PreparedPtr topology;
-  std::shared_ptr<const System> system;  ///< that of the topology, unless a plan asks for another
+  PreparedTopologyPtr topology;
+  std::shared_ptr<const System> system;  ///< the topology's own system, except in plan mode
   Campaign campaign;
   WarmUp warm_up;
 };
 
-/// A design that does not work: it is no valid topology, or it cannot be simulated.
-class BadDesign : public std::invalid_argument {
+/// Thrown for a design that is not a valid topology, or that cannot be simulated.
+class InvalidDesign : public std::invalid_argument {
  public:
-  BadDesign(std::string reason, const std::string& in_full, bool never_stands = false)
-      : std::invalid_argument(in_full), reason_(std::move(reason)), never_stands_(never_stands) {}
-  /// In one line, without the name of the design.
+  InvalidDesign(std::string reason, const std::string& full_message,
+                bool is_never_available = false)
+      : std::invalid_argument(full_message),
+        reason_(std::move(reason)),
+        is_never_available_(is_never_available) {}
+  /// Returns the reason in one line, without the name of the design.
   const std::string& reason() const { return reason_; }
-  /// All that is wrong is that a service is down with everything up.
-  bool never_stands() const { return never_stands_; }
+  /// True if the only error is that a service is down even with all components up.
+  bool is_never_available() const { return is_never_available_; }
 
  private:
   std::string reason_;
-  bool never_stands_;
+  bool is_never_available_;
 };
 
-/// Why a document is no valid topology, in one line.
-std::string why_invalid(const Loaded& loaded);
+/// Returns one line that says why a document is not a valid topology.
+std::string summarise_errors(const LoadResult& loaded);
 
-/// May be used by several threads. The study must outlive it.
-class CompiledDesigns {
+/// Compiles each design on first use, and shares it while it is in use. Thread-safe. The study must
+/// outlive the cache.
+class DesignCache {
  public:
-  explicit CompiledDesigns(const LoadedStudy& study)
-      : study_(study), runs_at_most_(study.study->campaign.runs) {}
+  explicit DesignCache(const LoadedStudy& study)
+      : study_(study), max_runs_(study.study->campaign.runs) {}
   const Study& study() const { return *study_.study; }
-  const Topology& as_written() const { return *study_.base->topology; }
-  /// As it stands in the file of the topology, also where a design stands in for that.
-  std::string title() const {
-    const Node* const title = study_.base->root.find("title");
+  const Topology& base_topology() const { return *study_.base->topology; }
+  /// Returns the title in the topology file, even if a design has replaced the base topology.
+  std::string topology_title() const {
+    const YamlValue* const title = study_.base->root.find("title");
     return title != nullptr ? title->text : "";
   }
-  /// How many runs a design may have: those of the study, unless a plan asks for more.
-  std::uint64_t runs_at_most() const { return runs_at_most_; }
-  /// From now on all is as a plan judges it: an overloaded service is down, objectives are judged
-  /// by the year, and runs are as long as `horizon_of` says. Reads all designs, and throws
-  /// std::invalid_argument if a level has a mistake.
-  void judge_as_plan();
-  /// Of the runs of all designs.
+  /// Returns the run limit of each design: the study's or, in plan mode, the plan's.
+  std::uint64_t max_runs() const { return max_runs_; }
+  /// Switches to the rules of a plan: overload is downtime, objectives are evaluated per year, and
+  /// runs last `plan_horizon()`. Loads all designs; throws std::invalid_argument if a level is
+  /// wrong.
+  void enable_plan_mode();
   const PlanHorizon& plan_horizon() const { return horizon_; }
   std::size_t size() const { return study_.study->designs.size(); }
-  /// Throws BadDesign.
+  /// Returns the compiled design, compiling it if necessary. Throws `InvalidDesign`.
   std::shared_ptr<const CompiledDesign> get(std::size_t design);
-  /// See `plan_branches`. The plans of the last designs are kept.
+  /// Returns the result of `plan_branches` for a design. Up to 1,000 plans are cached.
   std::shared_ptr<const BranchPlan> branch_plan_of(std::size_t design,
                                                    const std::atomic<bool>& cancelled);
 
  private:
-  /// Throws BadDesign.
-  PreparedPtr read(std::size_t design) const;
-  void ask_as_plan(const Topology& topology, Campaign& campaign) const;
+  PreparedTopologyPtr load_design(std::size_t design) const;
+  void apply_plan_settings(const Topology& topology, Campaign& campaign) const;
 
   const LoadedStudy& study_;
-  std::uint64_t runs_at_most_;
-  bool for_plan_ = false;
+  std::uint64_t max_runs_;
+  bool is_plan_mode_ = false;
   PlanHorizon horizon_;
-  std::map<std::size_t, PreparedPtr> read_;  ///< those that nobody has asked for yet
+  std::map<std::size_t, PreparedTopologyPtr> preloaded_;  ///< loaded, but not compiled yet
   std::mutex mutex_;
-  std::map<std::size_t, std::weak_ptr<const CompiledDesign>> known_;
+  std::map<std::size_t, std::weak_ptr<const CompiledDesign>> compiled_;
   std::map<std::size_t, std::shared_ptr<const BranchPlan>> branch_plans_;
 };
 
-/// Simulates what it is assigned; each thread has its own.
+/// Simulates assigned blocks. Each thread has its own worker.
 class StudyWorker {
  public:
-  explicit StudyWorker(CompiledDesigns& designs)
-      : designs_(designs), runs_at_most_(designs.runs_at_most()) {}
-  /// The blocks, in order; fewer if `cancelled` became true meanwhile.
-  std::vector<StoredBlock> work(std::uint32_t design, std::uint32_t first_block,
-                                std::uint32_t blocks, const std::atomic<bool>& cancelled);
+  explicit StudyWorker(DesignCache& designs) : designs_(designs), max_runs_(designs.max_runs()) {}
+  /// Returns the simulated blocks in order; fewer than `block_count` if cancelled.
+  std::vector<StoredBlock> simulate_blocks(std::uint32_t design, std::uint32_t first_block,
+                                           std::uint32_t block_count,
+                                           const std::atomic<bool>& cancelled);
 
  private:
-  std::vector<StoredBlock> work_on_branches(std::uint32_t first_block, std::uint32_t blocks,
-                                            const std::atomic<bool>& cancelled);
+  std::vector<StoredBlock> simulate_branch_blocks(std::uint32_t first_block,
+                                                  std::uint32_t block_count,
+                                                  const std::atomic<bool>& cancelled);
 
-  CompiledDesigns& designs_;
-  std::uint64_t runs_at_most_;
-  std::size_t of_ = static_cast<std::size_t>(-1);  ///< the design of the next three
+  DesignCache& designs_;
+  std::uint64_t max_runs_;
+  /// The design that the next four members belong to.
+  std::size_t current_design_ = static_cast<std::size_t>(-1);
   std::shared_ptr<const CompiledDesign> compiled_;
-  std::unique_ptr<BlockWorker> worker_;
+  std::unique_ptr<BlockWorker> plain_worker_;
   std::unique_ptr<BlockWorker> branch_worker_;
-  LawsInUse laws_;  ///< of that design, that were told
+  ResponseEncoder response_encoder_;  ///< tracks the response-time distributions already sent
 };
 
 }  // namespace nines

@@ -1,43 +1,45 @@
-// Factor: one thing that is varied, and the levels that it takes.
+// Factors and levels: a factor is an input that a study varies, and a level is one of its values.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "topologies/reading/paths.hpp"
+#include "topologies/reading/document_paths.hpp"
 
 namespace nines {
 
-struct Level {
+struct FactorLevel {
   std::string label;
-  std::vector<Change> changes;
-  std::optional<double> number;  ///< in SI units, where the level is one: for charts
+  std::vector<DocumentChange> changes;
+  std::optional<double> numeric_value;  ///< in SI units; nullopt if the level is not a number
 };
 
-/// The level at which a range has another end. `range`: its section and its name, "web-[1..4]".
-Level level_of_count(const std::vector<std::string>& range, const std::string& end, double count);
+/// Returns the level that resizes a component range to end at `range_end`. `range_path` holds the
+/// section and the name, such as {"components", "web-[1..4]"}.
+FactorLevel make_count_level(const std::vector<std::string>& range_path,
+                             const std::string& range_end, double count);
 
 struct Factor {
   std::string name;
-  Place place;  ///< in the study
-  std::vector<Level> levels;
+  SourceSpan span;  ///< where the study file names the factor
+  std::vector<FactorLevel> levels;
 };
 
-/// `steps` values from one to another, written as the language writes them; `from` and `to` have
-/// units of one dimension. `whole`: counts, rounded, each once. Nothing, with the reason in
-/// `problem`, if that cannot be.
-struct RangeText {
+/// `steps` values from `from` to `to`, which are quantities of one dimension in YAML notation.
+struct LevelRange {
   std::string from;
   std::string to;
   std::size_t steps = 0;
-  bool logarithmic = false;
-  bool whole = false;
+  bool is_logarithmic = false;
+  bool is_integer = false;
 };
-std::vector<std::string> values_of(const RangeText& range, std::string& problem, std::string& hint);
-/// The value at a share of the way, 0 to 1.
-std::string value_at(const RangeText& range, double share);
-/// A number with or without a unit of any dimension, in SI units.
-std::optional<double> number_of(const std::string& text);
+/// Returns the distinct values of `range` as text. On error, returns none and sets `problem`.
+std::vector<std::string> expand_range(const LevelRange& range, std::string& problem,
+                                      std::string& hint);
+/// Returns the value at `position` as text, where 0 is `range.from` and 1 is `range.to`.
+std::string interpolate_value(const LevelRange& range, double position);
+/// Parses a number with any unit, or none, and returns it in SI units; nullopt if it is not one.
+std::optional<double> parse_si_value(const std::string& text);
 
 }  // namespace nines

@@ -1,21 +1,21 @@
-// Joins the stores of the parts of one study.
+// Merges the shards of one study into a single store.
 #pragma once
 
 #include "studies/study/replay.hpp"
-#include "studies/study/study_leader.hpp"
+#include "studies/study/study_scheduler.hpp"
 
 namespace nines {
 
 struct MergedStore {
   StudyProgress progress;
-  /// Designs of which a part had results that this program does not reproduce. They were archived.
-  std::vector<std::uint32_t> restarted;
+  /// Designs for which a shard had results that this build does not reproduce. These were archived.
+  std::vector<std::uint32_t> restarted_designs;
 };
 
-/// Creates a store from parts, with their archives. Parts of one simulator are joined as they are.
-/// Of parts of several simulators, only results that this program reproduces are joined. Throws
-/// StoreError if the parts are of different studies, and ReplayInterrupted.
-MergedStore merge_stores(const std::string& path, const std::vector<Store>& parts,
+/// Creates a store from `shards`, including their archives. If one build wrote all blocks, they are
+/// copied unchecked; otherwise only results that this build reproduces are merged. Throws
+/// `StoreError` if the shards belong to different studies, and `ReplayInterrupted`.
+MergedStore merge_stores(const std::string& path, const std::vector<Store>& shards,
                          const ReplayOptions& options);
 
 }  // namespace nines

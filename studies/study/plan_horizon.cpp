@@ -3,49 +3,51 @@
 #include <algorithm>
 #include <cmath>
 
-#include "models/mechanisms/failing.hpp"
+#include "models/mechanisms/failure_modes.hpp"
 #include "models/mechanisms/schedule.hpp"
 #include "topologies/compiling/loads.hpp"
 
 namespace nines {
 namespace {
 
-bool ages(const TopologyComponent& component) {
-  const std::vector<Entry>& failures = component.failures();
-  return std::ranges::any_of(failures, [](const Entry& mode) {
-    const LawPtr life = life_of(mode.settings);
-    return std::isfinite(life->mean()) && !life->memoryless_rate();
+bool has_ageing(const TopologyComponent& component) {
+  const std::vector<TableEntry>& failures = component.failure_modes();
+  return std::ranges::any_of(failures, [](const TableEntry& mode) {
+    const DistributionPtr time_to_failure = time_to_failure_of(mode.settings);
+    return std::isfinite(time_to_failure->mean()) && !time_to_failure->memoryless_rate();
   });
 }
 
-bool is_bought(const TopologyComponent& component) {
+bool has_purchase_price(const TopologyComponent& component) {
   return component.settings->has("cost") &&
-         component.settings->record("cost").number_or("buy", 0.0) > 0;
+         component.settings->map("cost").number_or("buy", 0.0) > 0;
 }
 
 bool buys_spares(const TopologyCrew& crew) {
-  return crew.settings.has("cost") && crew.settings.record("cost").number_or("spare", 0.0) > 0;
+  return crew.settings.has("cost") && crew.settings.map("cost").number_or("spare", 0.0) > 0;
 }
 
 }  // namespace
 
-void PlanHorizon::consider(const Topology& topology) {
-  const auto any_component = [&](auto what) {
-    return std::ranges::any_of(topology.components, what);
+void PlanHorizon::add_design(const Topology& topology) {
+  const auto any_component = [&](auto predicate) {
+    return std::ranges::any_of(topology.components, predicate);
   };
-  lifetime_s_ = std::max(lifetime_s_, topology.costs.lifetime_s);
-  changes_ = changes_ || load_grows(topology) || has_stages(topology) || any_component(ages);
-  buys_ = buys_ || any_component(is_bought) || std::ranges::any_of(topology.crews, buys_spares);
-  once_ = once_ || comes_once(topology) ||
-          std::ranges::any_of(topology.faults, [](const TopologyFault& fault) {
-            return schedule_of(fault.settings).once();
-          });
+  lifetime_s_ = std::max(lifetime_s_, topology.costs.asset_lifetime_s);
+  changes_over_time_ = changes_over_time_ || has_load_growth(topology) ||
+                       has_scaling_stages(topology) || any_component(has_ageing);
+  has_capital_cost_ = has_capital_cost_ || any_component(has_purchase_price) ||
+                      std::ranges::any_of(topology.crews, buys_spares);
+  has_one_off_event_ = has_one_off_event_ || has_one_off_event(topology) ||
+                       std::ranges::any_of(topology.faults, [](const TopologyFault& fault) {
+                         return schedule_of(fault.settings).is_one_off();
+                       });
 }
 
 double PlanHorizon::length_s() const {
-  return stated_s_ ? *stated_s_ : is_lifetime() ? lifetime_s_ : kYear_s;
+  return explicit_length_s_ ? *explicit_length_s_ : spans_lifetime() ? lifetime_s_ : kYear_s;
 }
 
-double PlanHorizon::parts() const { return std::max(1.0, std::floor(length_s() / kYear_s)); }
+double PlanHorizon::year_count() const { return std::max(1.0, std::floor(length_s() / kYear_s)); }
 
 }  // namespace nines

@@ -1,35 +1,38 @@
-// PlanHorizon: how long the runs of a plan last, the same for all of its designs.
+// Chooses the length of a plan's runs, which is the same for all its designs.
 #pragma once
 
 #include "studies/study/study.hpp"
 
 namespace nines {
 
-/// A plan simulates the lifetime of what is bought if a load grows, a component ages or anything is
-/// bought; else a year. What comes at one stated time, such as a sale, is meant for a year: where
-/// nothing grows or ages, it keeps the runs at a year.
+/// The horizon is the asset lifetime if a load grows, a component ages or anything has a purchase
+/// price, and one year otherwise. A one-off event, such as a sale, is meant to occur once a year,
+/// so it keeps the horizon at one year unless something grows or ages.
 class PlanHorizon {
  public:
-  /// Looks at one of the designs.
-  void consider(const Topology& topology);
-  /// The study says how long.
-  void set(double length_s) { stated_s_ = length_s; }
+  void add_design(const Topology& topology);
+  /// Overrides the rule above with an explicit length.
+  void set_length(double length_s) { explicit_length_s_ = length_s; }
 
   double length_s() const;
-  bool is_lifetime() const { return !stated_s_ && (changes_ || (buys_ && !once_)); }
-  /// Whether the years of a run differ: a load grows, or a component ages.
-  bool changes() const { return changes_; }
-  /// Something comes at one stated time, and a run is longer than a year.
-  bool has_once() const { return once_ && length_s() > kYear_s; }
-  /// Years of a run, or parts that are a little longer than a year; 1 if the run is shorter.
-  double parts() const;
+  bool spans_lifetime() const {
+    return !explicit_length_s_ &&
+           (changes_over_time_ || (has_capital_cost_ && !has_one_off_event_));
+  }
+  /// True if the years of a run differ: a load grows, a group scales in stages, or a component
+  /// ages.
+  bool changes_over_time() const { return changes_over_time_; }
+  /// True if an event occurs at one fixed time and a run is longer than a year.
+  bool has_one_off_in_multi_year_run() const { return has_one_off_event_ && length_s() > kYear_s; }
+  /// Returns the number of whole years in a run, and at least 1.
+  double year_count() const;
 
  private:
-  std::optional<double> stated_s_;
-  double lifetime_s_ = 0.0;  ///< the longest
-  bool changes_ = false;     ///< a load grows, or a component ages
-  bool buys_ = false;
-  bool once_ = false;
+  std::optional<double> explicit_length_s_;
+  double lifetime_s_ = 0.0;  ///< the longest asset lifetime of any design
+  bool changes_over_time_ = false;
+  bool has_capital_cost_ = false;
+  bool has_one_off_event_ = false;
 };
 
 }  // namespace nines

@@ -1,11 +1,12 @@
-// Reads what a study says, once the files that it names are there.
+// Builds a `Study` from its YAML, after the files that it refers to have been loaded.
 #pragma once
 
 #include "studies/study/study.hpp"
 
 namespace nines {
 
-/// Nothing if anything is wrong, which is then in `diagnostics`.
-std::optional<Study> read_study(LoadedStudy& loaded, const Node& root, Diagnostics& diagnostics);
+/// Returns the study, or nullopt if there are errors, which are added to `diagnostics`.
+std::optional<Study> read_study(LoadedStudy& loaded, const YamlValue& root,
+                                Diagnostics& diagnostics);
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Finds out whether this program simulates a design as the one that wrote its stored blocks did.
-// Equal seeds give equal bytes, so any difference is one of behaviour, such as a corrected default.
+// Checks whether this build reproduces stored blocks, by simulating some of them again. Equal seeds
+// give equal bytes, so any difference is a change of behaviour, such as a corrected default.
 #pragma once
 
 #include <atomic>
@@ -11,16 +11,16 @@
 
 namespace nines {
 
-/// Stored results that are to be continued as those of a design.
+/// The stored results of one design, and the design that would continue from them.
 struct StoredResults {
-  Store store;               ///< the current study of a file, or an archive
-  std::uint32_t number = 0;  ///< of the design in `store`
-  std::uint32_t design = 0;  ///< of the design in the study that is simulated
-  BlockFilter filter = {};   ///< the blocks that are to be used; empty: all
+  Store store;                      ///< the current study of a file, or an archive
+  std::uint32_t stored_index = 0;   ///< index of the design in `store`
+  std::uint32_t current_index = 0;  ///< index of the design in the study being simulated
+  BlockFilter filter = {};          ///< selects the blocks to use; empty: all
 };
 
 struct ReplayOptions {
-  unsigned threads = 0;  ///< 0: one for each core
+  unsigned threads = 0;  ///< 0: one for each usable core
   const std::atomic<bool>* interrupted = nullptr;
   std::function<void(double share_done)> progress = {};
 };
@@ -30,23 +30,23 @@ class ReplayInterrupted : public std::runtime_error {
   ReplayInterrupted() : std::runtime_error("stopped while stored results were checked") {}
 };
 
-/// Returns, for each of `results`, whether this program reproduces it. Replays the largest blocks,
-/// in which most has happened: one of rare-event sampling, and one of plain runs, or up to eight if
-/// another build wrote them. Throws ReplayInterrupted.
-std::vector<bool> replay(CompiledDesigns& designs, const std::vector<StoredResults>& results,
-                         const ReplayOptions& options);
+/// Returns, for each of `results`, whether this build reproduces it. Replays the largest blocks,
+/// which have the most events: one of rare-event sampling, and one of plain runs (up to eight if
+/// another build wrote them). Throws `ReplayInterrupted`.
+std::vector<bool> replay_blocks(DesignCache& designs, const std::vector<StoredResults>& results,
+                                const ReplayOptions& options);
 
-/// Returns the value that each MPI rank has passed, in the order of the ranks.
-using GatherFromRanks = std::function<std::vector<std::uint64_t>(std::uint64_t)>;
+/// An MPI all-gather: takes this rank's value, and returns the values of all ranks in rank order.
+using AllGatherFunction = std::function<std::vector<std::uint64_t>(std::uint64_t)>;
 
-struct RankCheck {
-  std::string difference;  ///< a message for the user; empty: no rank differs
+struct RankComparison {
+  std::string mismatch_message;  ///< empty if all ranks agree
   bool was_interrupted = false;
 };
 
-/// Compares the first blocks of a design between the ranks, each of which must call this. Ranks of
-/// one build compare one design; ranks of several builds compare all designs.
-RankCheck compare_ranks(CompiledDesigns& designs, const GatherFromRanks& gather,
-                        const std::atomic<bool>& interrupted);
+/// Checks that all MPI ranks simulate identical first blocks. A collective call: every rank must
+/// make it. Compares one design if all ranks run the same build, and otherwise all designs.
+RankComparison compare_ranks(DesignCache& designs, const AllGatherFunction& gather,
+                             const std::atomic<bool>& interrupted);
 
 }  // namespace nines

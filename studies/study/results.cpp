@@ -12,160 +12,174 @@ namespace nines {
 
 DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled)
     : DesignResult(std::move(compiled), 0) {
-  runs_at_most_ = compiled_->campaign.runs;
-  decides_ = true;
-  outcome_.owes_check = samples_rare_events(compiled_->campaign.sampling);
-  series_.follow_branches();
-  want(compiled_->campaign.precision ? 1 : blocks_at_most());
+  max_runs_ = compiled_->campaign.runs;
+  applies_stopping_rule_ = true;
+  outcome_.needs_rare_cause_check = samples_rare_events(compiled_->campaign.sampling);
+  series_.prefer_branches();
+  request_blocks(compiled_->campaign.precision ? 1 : max_blocks());
 }
 
-DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled,
-                           std::uint64_t runs_at_most)
-    : compiled_(std::move(compiled)), runs_at_most_(runs_at_most) {
+DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t max_runs)
+    : compiled_(std::move(compiled)), max_runs_(max_runs) {
   outcome_.summary.services.resize(compiled_->system->services.size());
   outcome_.summary.groups.resize(compiled_->system->groups.size());
 }
 
-std::uint32_t DesignResult::blocks_at_most() const {
-  return static_cast<std::uint32_t>((runs_at_most_ + kRunsPerBlock - 1) / kRunsPerBlock);
+std::uint32_t DesignResult::max_blocks() const {
+  return static_cast<std::uint32_t>((max_runs_ + kRunsPerBlock - 1) / kRunsPerBlock);
 }
 
-void DesignResult::want(std::uint32_t blocks) {
-  plain_.wanted = std::max(plain_.wanted, std::min(blocks, blocks_at_most()));
-  if (follows_branches_ && rare_.wanted > 0) rare_.wanted = std::max(rare_.wanted, plain_.wanted);
+void DesignResult::request_blocks(std::uint32_t total_blocks) {
+  plain_blocks_.requested = std::max(plain_blocks_.requested, std::min(total_blocks, max_blocks()));
+  if (follows_branches_ && branch_blocks_.requested > 0)
+    branch_blocks_.requested = std::max(branch_blocks_.requested, plain_blocks_.requested);
 }
 
 void DesignResult::check_rare_causes() {
-  if (std::exchange(has_begun_check_, true)) return;
-  outcome_.owes_check = true;
-  rare_.wanted = 1;
+  if (std::exchange(has_started_rare_check_, true)) return;
+  outcome_.needs_rare_cause_check = true;
+  branch_blocks_.requested = 1;
 }
 
 void DesignResult::follow_branches() {
   check_rare_causes();
   follows_branches_ = true;
-  series_.follow_branches();
-  want(plain_.wanted);
+  series_.prefer_branches();
+  request_blocks(plain_blocks_.requested);
 }
 
-std::optional<Assignment> DesignResult::assign(std::uint32_t design, std::uint32_t at_most) {
-  for (Sequence* const of : {&plain_, &rare_}) {
-    // The worker of the first block of branches makes the plan for all.
-    const std::uint32_t limit =
-        of == &rare_ && of->merged == 0 ? std::min(1U, of->wanted) : of->wanted;
-    const auto is_there = [&] { return waiting_.contains(of->first + of->given); };
-    of->given = std::max(of->given, of->merged);
-    while (of->given < limit && is_there()) ++of->given;
-    Assignment assignment{design, of->first + of->given, 0};
-    for (; of->given < limit && assignment.blocks < at_most && !is_there(); ++of->given) {
-      ++assignment.blocks;
+std::optional<Assignment> DesignResult::next_assignment(std::uint32_t design,
+                                                        std::uint32_t block_limit) {
+  for (BlockSequence* const sequence : {&plain_blocks_, &branch_blocks_}) {
+    // Assign the first branch block alone: its worker builds the `BranchPlan` that all reuse.
+    const std::uint32_t limit = sequence == &branch_blocks_ && sequence->merged == 0
+                                    ? std::min(1U, sequence->requested)
+                                    : sequence->requested;
+    const auto has_arrived = [&] {
+      return unmerged_blocks_.contains(sequence->first_block + sequence->assigned);
+    };
+    sequence->assigned = std::max(sequence->assigned, sequence->merged);
+    while (sequence->assigned < limit && has_arrived()) ++sequence->assigned;
+    Assignment assignment{design, sequence->first_block + sequence->assigned, 0};
+    for (; sequence->assigned < limit && assignment.block_count < block_limit && !has_arrived();
+         ++sequence->assigned) {
+      ++assignment.block_count;
     }
-    if (assignment.blocks > 0) return assignment;
+    if (assignment.block_count > 0) return assignment;
   }
   return std::nullopt;
 }
 
-/// Null: the next block is not there, or not wanted.
-std::shared_ptr<const RunsSummary> DesignResult::next_of(Sequence& sequence) {
-  if (sequence.merged >= sequence.wanted) return nullptr;
-  const auto next = waiting_.extract(sequence.first + sequence.merged);
+/// Removes and returns the next block of `sequence`; null if it is missing or not requested.
+std::shared_ptr<const RunsSummary> DesignResult::pop_next_block(BlockSequence& sequence) {
+  if (sequence.merged >= sequence.requested) return nullptr;
+  const auto next = unmerged_blocks_.extract(sequence.first_block + sequence.merged);
   if (!next) return nullptr;
   ++sequence.merged;
   const StoredBlock& block = next.mapped();
-  return block.parsed ? block.parsed
-                      : std::make_shared<const RunsSummary>(from_bytes(block.summary));
+  return block.parsed_summary
+             ? block.parsed_summary
+             : std::make_shared<const RunsSummary>(deserialize_summary(block.summary));
 }
 
-void DesignResult::add(const StoredBlock& block) {
-  if (!block.laws.empty()) add_laws(block.laws, compiled_->system->services);
-  waiting_.emplace(block.block, block);
-  merge_waiting_blocks();
+void DesignResult::add_block(const StoredBlock& block) {
+  if (!block.new_distributions.empty())
+    decode_responses(block.new_distributions, compiled_->system->services);
+  unmerged_blocks_.emplace(block.index, block);
+  merge_ready_blocks();
 }
 
-void DesignResult::merge_waiting_blocks() {
+void DesignResult::merge_ready_blocks() {
   const System& system = *compiled_->system;
-  while (!done_) {
-    if (const auto plain = next_of(plain_)) {
-      outcome_.summary.merge(*plain);
-      series_.add(system, *plain);
-    } else if (const auto rare = next_of(rare_)) {
-      add_branch_block(*rare);
+  while (!is_done_) {
+    if (const auto plain_block = pop_next_block(plain_blocks_)) {
+      outcome_.summary.merge(*plain_block);
+      series_.add_plain(system, *plain_block);
+    } else if (const auto branch_block = pop_next_block(branch_blocks_)) {
+      add_branch_block(*branch_block);
     } else {
       return;
     }
-    if (decides_ && !waits()) decide();
+    if (applies_stopping_rule_ && !has_pending_blocks()) apply_stopping_rule();
   }
 }
 
 void DesignResult::add_branch_block(const RunsSummary& block) {
   const System& system = *compiled_->system;
   if (block.runs == 0) {
-    rare_.wanted = 0;
-    outcome_.owes_check =
-        outcome_.owes_check && !can_sample_rare_events(system, compiled_->campaign);
+    branch_blocks_.requested = 0;
+    outcome_.needs_rare_cause_check =
+        outcome_.needs_rare_cause_check && !can_sample_rare_events(system, compiled_->campaign);
     return;
   }
   merge_branch_block(outcome_, block);
   series_.add_branches(system, block);
-  if (outcome_.owes_check && rare_.merged == rare_.wanted && is_check_open(outcome_)) {
-    rare_.wanted = static_cast<std::uint32_t>(next_look(rare_.merged));
+  if (outcome_.needs_rare_cause_check && branch_blocks_.merged == branch_blocks_.requested &&
+      should_continue_rare_cause_check(outcome_)) {
+    branch_blocks_.requested =
+        static_cast<std::uint32_t>(next_precision_check(branch_blocks_.merged));
   }
 }
 
-void DesignResult::add_all(const Store& store, std::uint32_t design) {
-  store.laws_of(design,
-                [&](const std::string& laws) { add_laws(laws, compiled_->system->services); });
-  const std::optional<std::string> stopped_by =
-      store.design(design).value_or(StoredDesign{}).stopped_by;
-  if (stopped_by && outcome_.owes_check && !store.block(design, kFirstBranchBlock)) {
-    // A release with the older method of rare-event sampling finished it.
-    decides_ = outcome_.owes_check = false;
-    rare_.first = kFirstOlderBranchBlock;
+void DesignResult::add_stored_blocks(const Store& store, std::uint32_t design) {
+  store.for_each_distribution(design, [&](const std::string& encoded) {
+    decode_responses(encoded, compiled_->system->services);
+  });
+  const std::optional<std::string> stored_stop_reason =
+      store.find_design(design).value_or(StoredDesign{}).stop_reason;
+  if (stored_stop_reason && outcome_.needs_rare_cause_check &&
+      !store.find_block(design, kFirstBranchBlock)) {
+    // An earlier release finished this design with its legacy method of rare-event sampling.
+    applies_stopping_rule_ = outcome_.needs_rare_cause_check = false;
+    branch_blocks_.first_block = kFirstLegacyBranchBlock;
   }
-  store.blocks_of(design, [&](const StoredBlock& block) { add(block); });
-  if (done_ || !stopped_by) return;
-  // The stopping rule of another release finished the design: all its blocks count.
-  decides_ = false;
-  plain_.wanted = blocks_at_most();
-  rare_.wanted = kFirstOlderBranchBlock;
-  merge_waiting_blocks();
-  plain_.wanted = rare_.wanted = 0;
-  outcome_.stopped_by = stopped_by == "precision" ? StoppedBy::precision : StoppedBy::runs;
-  done_ = plain_.merged > 0;
+  store.for_each_block(design, [&](const StoredBlock& block) { add_block(block); });
+  if (is_done_ || !stored_stop_reason) return;
+  // Another release's stopping rule finished the design, so merge all its blocks.
+  applies_stopping_rule_ = false;
+  plain_blocks_.requested = max_blocks();
+  branch_blocks_.requested = kFirstLegacyBranchBlock;
+  merge_ready_blocks();
+  plain_blocks_.requested = branch_blocks_.requested = 0;
+  outcome_.stop_reason =
+      stored_stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
+  is_done_ = plain_blocks_.merged > 0;
 }
 
-void DesignResult::decide_without_branches() {
+void DesignResult::apply_plain_stopping_rule() {
   const auto& [topology, system, campaign, warm_up] = *compiled_;
-  std::uint64_t look = next_look(0);
-  while (look < plain_.merged) look = next_look(look);
-  const bool is_at_look = campaign.precision && look == plain_.merged;
-  if (outcome_.owes_check && !has_begun_check_) {
+  std::uint64_t checkpoint = next_precision_check(0);
+  while (checkpoint < plain_blocks_.merged) checkpoint = next_precision_check(checkpoint);
+  const bool is_at_checkpoint = campaign.precision && checkpoint == plain_blocks_.merged;
+  if (outcome_.needs_rare_cause_check && !has_started_rare_check_) {
     const bool is_pilot_done =
-        plain_.merged == blocks_at_most() || is_pilot_over(*system, summary()) ||
-        (is_at_look && precise_enough(*system, campaign, summary(), topology.get()));
+        plain_blocks_.merged == max_blocks() || can_start_branches(*system, summary()) ||
+        (is_at_checkpoint && are_plain_runs_precise(*system, campaign, summary(), topology.get()));
     if (is_pilot_done) return check_rare_causes();
-  } else if (is_at_look && is_precise(*system, campaign, outcome_, topology.get())) {
-    outcome_.stopped_by = StoppedBy::precision;
+  } else if (is_at_checkpoint && is_outcome_precise(*system, campaign, outcome_, topology.get())) {
+    outcome_.stop_reason = StopReason::precision;
     return;
   }
-  want(static_cast<std::uint32_t>(next_look(plain_.merged)));
+  request_blocks(static_cast<std::uint32_t>(next_precision_check(plain_blocks_.merged)));
 }
 
-/// Follows the same rules as `run_campaign`.
-void DesignResult::decide() {
+/// Requests more blocks or finishes the design, by the same rules as `run_campaign`.
+void DesignResult::apply_stopping_rule() {
   const Campaign& campaign = compiled_->campaign;
   if (!outcome_.branches) {
-    decide_without_branches();
-  } else if (const NextRuns next = next_runs(*compiled_->system, campaign, outcome_);
-             next == NextRuns::plain) {
-    want(static_cast<std::uint32_t>(next_look(plain_.merged)));
-  } else if (next == NextRuns::rare) {
-    rare_.wanted = static_cast<std::uint32_t>(next_look(rare_.merged));
-    if (campaign.precision) rare_.wanted = std::min(rare_.wanted, blocks_at_most());
+    apply_plain_stopping_rule();
+  } else if (const NextSampler next = choose_next_sampler(*compiled_->system, campaign, outcome_);
+             next == NextSampler::plain) {
+    request_blocks(static_cast<std::uint32_t>(next_precision_check(plain_blocks_.merged)));
+  } else if (next == NextSampler::rare_events) {
+    branch_blocks_.requested =
+        static_cast<std::uint32_t>(next_precision_check(branch_blocks_.merged));
+    if (campaign.precision)
+      branch_blocks_.requested = std::min(branch_blocks_.requested, max_blocks());
   } else if (campaign.precision) {
-    outcome_.stopped_by = StoppedBy::precision;
+    outcome_.stop_reason = StopReason::precision;
   }
-  done_ = !waits();
+  is_done_ = !has_pending_blocks();
 }
 
 Estimates DesignResult::estimates(Detail detail) const {

@@ -1,4 +1,4 @@
-// Results: what the blocks of a design say together, merged in their order as they come.
+// Accumulates the simulated blocks of one design, and decides when the design has enough.
 #pragma once
 
 #include <map>
@@ -7,76 +7,76 @@
 #include <vector>
 
 #include "studies/run/compare.hpp"
+#include "studies/study/block_scheduler.hpp"
 #include "studies/study/compiled.hpp"
-#include "studies/study/leader.hpp"
 
 namespace nines {
 
-/// One design on its way. Blocks may come in any order; they count in theirs.
+/// The results of one design so far. Blocks may arrive in any order, but are merged in index order.
 class DesignResult {
  public:
   explicit DesignResult(std::shared_ptr<const CompiledDesign> compiled);
-  /// The caller decides which blocks this design gets: see `want` and `check_rare_causes`.
-  DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t runs_at_most);
+  /// Creates a result with no stopping rule; the caller requests the blocks that it needs.
+  DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t max_runs);
 
-  /// Adds a block, and all that waited for it.
-  void add(const StoredBlock& block);
+  /// Buffers `block`, and merges all requested blocks that are now next in order.
+  void add_block(const StoredBlock& block);
 
-  /// All that a store has of it.
-  void add_all(const Store& store, std::uint32_t design);
+  void add_stored_blocks(const Store& store, std::uint32_t design);
 
   const CompiledDesign& compiled() const { return *compiled_; }
   std::shared_ptr<const CompiledDesign> compiled_shared() const { return compiled_; }
-  /// Blocks of plain runs that count, from the first without a gap.
-  std::uint32_t blocks() const { return plain_.merged; }
-  const Outcome& outcome() const { return outcome_; }
+  /// Returns the number of plain blocks merged so far.
+  std::uint32_t merged_blocks() const { return plain_blocks_.merged; }
+  const CampaignOutcome& outcome() const { return outcome_; }
   const RunsSummary& summary() const { return outcome_.summary; }
   const BlockSeries& series() const { return series_; }
   Estimates estimates(Detail detail = Detail::all) const;
-  /// Whether it need not go on, judged at the block counts of `next_look`; and why.
-  bool done() const { return done_; }
-  StoppedBy stopped_by() const { return done_ ? outcome_.stopped_by : StoppedBy::interrupt; }
-  std::uint32_t blocks_at_most() const;
+  /// True once the stopping rule is met. It is checked at the counts of `next_precision_check`.
+  bool is_done() const { return is_done_; }
+  StopReason stop_reason() const { return is_done_ ? outcome_.stop_reason : StopReason::interrupt; }
+  std::uint32_t max_blocks() const;
 
-  /// Blocks that must be there before anything is decided anew, and that no worker has been given.
-  std::optional<Assignment> assign(std::uint32_t design, std::uint32_t at_most);
-  /// Whether such blocks are still to come.
-  bool waits() const { return plain_.merged < plain_.wanted || rare_.merged < rare_.wanted; }
-  /// Asks for so many blocks of plain runs in all, and after `follow_branches` for as many others.
-  void want(std::uint32_t blocks);
-  /// Asks for rare-event sampling until the rare causes are checked.
+  /// Returns up to `block_limit` requested blocks that no worker has been assigned yet, or nullopt.
+  std::optional<Assignment> next_assignment(std::uint32_t design, std::uint32_t block_limit);
+  bool has_pending_blocks() const {
+    return plain_blocks_.merged < plain_blocks_.requested ||
+           branch_blocks_.merged < branch_blocks_.requested;
+  }
+  /// Raises the target to `total_blocks` plain blocks and, after `follow_branches`, branch blocks.
+  void request_blocks(std::uint32_t total_blocks);
+  /// Requests branch blocks until rare-event sampling has checked the rare causes of harm.
   void check_rare_causes();
-  bool has_begun_check() const { return has_begun_check_; }
-  /// Makes `series` follow the blocks of rare-event sampling, which then keep up with the plain
-  /// ones.
+  bool has_started_rare_check() const { return has_started_rare_check_; }
+  /// Makes `series()` use the branch blocks, whose number then keeps up with the plain blocks.
   void follow_branches();
   bool follows_branches() const { return follows_branches_; }
 
  private:
-  /// The blocks of one kind, numbered from `first`.
-  struct Sequence {
-    std::uint32_t first = 0;
+  /// Block counts of one kind (plain or branch). Its blocks are numbered from `first_block`.
+  struct BlockSequence {
+    std::uint32_t first_block = 0;
     std::uint32_t merged = 0;
-    std::uint32_t given = 0;
-    std::uint32_t wanted = 0;
+    std::uint32_t assigned = 0;
+    std::uint32_t requested = 0;
   };
-  std::shared_ptr<const RunsSummary> next_of(Sequence& sequence);
+  std::shared_ptr<const RunsSummary> pop_next_block(BlockSequence& sequence);
   void add_branch_block(const RunsSummary& block);
-  void merge_waiting_blocks();
-  void decide();
-  void decide_without_branches();
+  void merge_ready_blocks();
+  void apply_stopping_rule();
+  void apply_plain_stopping_rule();
 
   std::shared_ptr<const CompiledDesign> compiled_;
-  std::uint64_t runs_at_most_;
-  bool decides_ = false;
-  Outcome outcome_;
+  std::uint64_t max_runs_;
+  bool applies_stopping_rule_ = false;
+  CampaignOutcome outcome_;
   BlockSeries series_;
-  Sequence plain_;
-  Sequence rare_{.first = kFirstBranchBlock};
-  std::map<std::uint32_t, StoredBlock> waiting_;
-  bool has_begun_check_ = false;
+  BlockSequence plain_blocks_;
+  BlockSequence branch_blocks_{.first_block = kFirstBranchBlock};
+  std::map<std::uint32_t, StoredBlock> unmerged_blocks_;
+  bool has_started_rare_check_ = false;
   bool follows_branches_ = false;
-  bool done_ = false;
+  bool is_done_ = false;
 };
 
 }  // namespace nines

@@ -1,55 +1,54 @@
-// Runners: how the blocks that a leader wants come to be simulated, on threads or on MPI ranks.
+// Runners: simulate the blocks that a `BlockScheduler` assigns, on threads or on MPI ranks.
 #pragma once
 
 #include <atomic>
 #include <functional>
 #include <string>
 
+#include "studies/study/block_scheduler.hpp"
 #include "studies/study/compiled.hpp"
-#include "studies/study/leader.hpp"
 
 namespace nines {
 
-/// Simulates until the leader has all that it wants, or `interrupted` becomes true: then what is
-/// under way is dropped, and false returned. Whatever a worker or the leader throws comes out.
-bool run_on_threads(Leader& leader, CompiledDesigns& designs, unsigned threads,
+/// Simulates blocks until `scheduler` is done. If `interrupted` becomes true, drops the blocks in
+/// progress and returns false. Rethrows the first exception of a worker or the scheduler.
+bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned threads,
                     const std::atomic<bool>& interrupted);
 
-/// How many blocks are worth an errand, at the speed of the last: a twentieth of a second or so.
-class Errand {
+/// Chooses how many blocks a worker requests: about 50 ms of work, at the speed of the last batch.
+class BatchSizer {
  public:
-  std::uint32_t blocks() const { return blocks_; }
-  void took(std::uint32_t blocks, double seconds);
+  std::uint32_t batch_size() const { return batch_size_; }
+  void record_batch(std::uint32_t block_count, double elapsed_s);
 
  private:
-  std::uint32_t blocks_ = 1;
+  std::uint32_t batch_size_ = 1;
 };
 
-// ---- MPI: in runner_mpi.cpp alone. Without MPI at build time there is one rank.
+// ---- MPI (runner_mpi.cpp). A build without MPI has a single rank.
 
-/// Whether this process was started by mpirun or srun, with others beside it.
-bool on_ranks();
-/// Whether nines was built with MPI.
-bool knows_ranks();
+/// True if mpirun or srun started this process as one of several ranks.
+bool is_mpi_job();
+bool has_mpi_support();
 
-/// From its making to its end this process is a rank among others.
-class MpiRanks {
+/// Initialises MPI on construction and finalises it on destruction.
+class MpiSession {
  public:
-  MpiRanks();
-  ~MpiRanks();
-  MpiRanks(const MpiRanks&) = delete;
-  MpiRanks& operator=(const MpiRanks&) = delete;
+  MpiSession();
+  ~MpiSession();
+  MpiSession(const MpiSession&) = delete;
+  MpiSession& operator=(const MpiSession&) = delete;
   int rank() const { return rank_; }
   int size() const { return size_; }
-  /// What rank 0 says, for all.
-  std::string shared(const std::string& said) const;
-  /// Returns the value of each rank, to all ranks.
-  std::vector<std::uint64_t> gathered(std::uint64_t value) const;
-  /// Of rank 0: like run_on_threads.
-  bool lead(Leader& leader, const std::atomic<bool>& interrupted) const;
-  /// Of the others: works until rank 0 says that it is over.
-  void follow(CompiledDesigns& designs, const std::atomic<bool>& interrupted) const;
-  /// Ends all ranks at once, after a failure that was told.
+  /// Returns the `message` of rank 0 on every rank.
+  std::string broadcast(const std::string& message) const;
+  /// Returns every rank's `value` on every rank, in rank order.
+  std::vector<std::uint64_t> all_gather(std::uint64_t value) const;
+  /// On rank 0: hands out blocks to the worker ranks. Returns false if interrupted.
+  bool run_coordinator(BlockScheduler& scheduler, const std::atomic<bool>& interrupted) const;
+  /// On the other ranks: simulates assigned blocks until rank 0 sends the stop message.
+  void run_worker(DesignCache& designs, const std::atomic<bool>& interrupted) const;
+  /// Terminates all ranks at once. Report the error before calling it.
   [[noreturn]] void abort(int exit_code) const;
 
  private:

@@ -1,4 +1,4 @@
-// The one file that knows MPI. Rank 0 leads and keeps the store, the others ask for blocks.
+// The MPI runner, and the only file that calls MPI. Rank 0 schedules blocks and owns the store.
 #include <chrono>
 #include <cstdlib>
 #include <exception>
@@ -14,13 +14,13 @@
 
 namespace nines {
 
-bool on_ranks() {
-  // Open MPI's mpirun and Slurm's srun say so in the environment; starting MPI to ask would take a
-  // tenth of a second and fails where no network is allowed.
+bool is_mpi_job() {
+  // Read the environment that mpirun and srun set. Initialising MPI just to ask would take 0.1 s,
+  // and fails where networking is not allowed.
   for (const char* name : {"OMPI_COMM_WORLD_SIZE", "PMI_SIZE"}) {
     if (const char* size = std::getenv(name)) return std::string_view(size) != "1";
   }
-  // An interactive shell under srun has a rank, too, and nobody beside it.
+  // An interactive shell under srun also has a rank, but it is the only task.
   const char* const tasks = std::getenv("SLURM_STEP_NUM_TASKS");
   return std::getenv("PMIX_RANK") != nullptr &&
          (tasks == nullptr || std::string_view(tasks) != "1");
@@ -41,99 +41,100 @@ void MpiRanks::abort(int exit_code) const { std::exit(exit_code); }
 
 namespace {
 
-enum Tag : int { kReport = 1, kErrandTag = 2 };
+enum MessageTag : int { kReportTag = 1, kAssignmentTag = 2 };
 
-/// Waits without turning a core: ranks may be more than cores.
-bool arrived(int from, int tag, MPI_Status& status) {
-  int there = 0;
-  MPI_Iprobe(from, tag, MPI_COMM_WORLD, &there, &status);
-  return there != 0;
+/// Polls for a message. A blocking receive would spin, and there may be more ranks than cores.
+bool probe_message(int source_rank, int tag, MPI_Status& status) {
+  int has_message = 0;
+  MPI_Iprobe(source_rank, tag, MPI_COMM_WORLD, &has_message, &status);
+  return has_message != 0;
 }
 
-std::string received(const MPI_Status& from) {
+std::string receive_message(const MPI_Status& status) {
   int size = 0;
-  MPI_Get_count(&from, MPI_CHAR, &size);
+  MPI_Get_count(&status, MPI_CHAR, &size);
   std::string bytes(static_cast<std::size_t>(size), '\0');
-  MPI_Recv(bytes.data(), size, MPI_CHAR, from.MPI_SOURCE, from.MPI_TAG, MPI_COMM_WORLD,
+  MPI_Recv(bytes.data(), size, MPI_CHAR, status.MPI_SOURCE, status.MPI_TAG, MPI_COMM_WORLD,
            MPI_STATUS_IGNORE);
   return bytes;
 }
 
-void send(const std::string& bytes, int to, int tag) {
-  MPI_Send(bytes.data(), static_cast<int>(bytes.size()), MPI_CHAR, to, tag, MPI_COMM_WORLD);
+void send_message(const std::string& bytes, int destination_rank, int tag) {
+  MPI_Send(bytes.data(), static_cast<int>(bytes.size()), MPI_CHAR, destination_rank, tag,
+           MPI_COMM_WORLD);
 }
 
-/// A report: how many blocks the next errand should have, whether the rank was interrupted, and
-/// the blocks of the last one.
-struct Report {
+/// A worker's message to rank 0: the results of its last assignment, and a request for the next.
+struct WorkerReport {
   std::vector<StoredBlock> blocks;
-  std::uint32_t errand = 1;
-  bool interrupted = false;
+  std::uint32_t next_batch_size = 1;
+  bool was_interrupted = false;
 };
 
-std::string packed(const Report& report) {
+std::string serialize_report(const WorkerReport& report) {
   const std::vector<StoredBlock>& blocks = report.blocks;
   ByteWriter bytes;
-  bytes.count(report.errand);
-  bytes.count(report.interrupted ? 1 : 0);
-  bytes.count(blocks.size());
+  bytes.write_varint(report.next_batch_size);
+  bytes.write_varint(report.was_interrupted ? 1 : 0);
+  bytes.write_varint(blocks.size());
   for (const StoredBlock& block : blocks) {
-    for (const std::uint32_t each : {block.design, block.block, block.runs}) bytes.count(each);
-    bytes.count(block.summary.size());
-    bytes.count(block.laws.size());
+    for (const std::uint32_t field : {block.design, block.index, block.runs})
+      bytes.write_varint(field);
+    bytes.write_varint(block.summary.size());
+    bytes.write_varint(block.new_distributions.size());
   }
-  std::string out = bytes.take();
-  for (const StoredBlock& block : blocks) out += block.summary + block.laws;
+  std::string out = bytes.take_bytes();
+  for (const StoredBlock& block : blocks) out += block.summary + block.new_distributions;
   return out;
 }
 
-Report unpacked(const std::string& text) {
+WorkerReport deserialize_report(const std::string& text) {
   ByteReader bytes(text);
-  Report report;
-  report.errand = static_cast<std::uint32_t>(bytes.count());
-  report.interrupted = bytes.count() != 0;
+  WorkerReport report;
+  report.next_batch_size = static_cast<std::uint32_t>(bytes.read_varint());
+  report.was_interrupted = bytes.read_varint() != 0;
   std::vector<StoredBlock>& blocks = report.blocks;
-  blocks.resize(bytes.size());
+  blocks.resize(bytes.read_length());
   std::vector<std::pair<std::size_t, std::size_t> > sizes;
-  std::size_t all = 0;
+  std::size_t payload_size = 0;
   for (StoredBlock& block : blocks) {
-    for (std::uint32_t* each : {&block.design, &block.block, &block.runs}) {
-      *each = static_cast<std::uint32_t>(bytes.count());
+    for (std::uint32_t* field : {&block.design, &block.index, &block.runs}) {
+      *field = static_cast<std::uint32_t>(bytes.read_varint());
     }
-    const std::size_t summary = bytes.size();
-    sizes.emplace_back(summary, bytes.size());
-    all += sizes.back().first + sizes.back().second;
+    const std::size_t summary_size = bytes.read_length();
+    sizes.emplace_back(summary_size, bytes.read_length());
+    payload_size += sizes.back().first + sizes.back().second;
   }
-  if (all > text.size()) ByteReader::fail();
-  std::size_t at = text.size() - all;
+  if (payload_size > text.size()) ByteReader::throw_corrupt();
+  std::size_t offset = text.size() - payload_size;
   for (std::size_t i = 0; i < blocks.size(); ++i) {
-    blocks[i].summary = text.substr(at, sizes[i].first);
-    blocks[i].laws = text.substr(at + sizes[i].first, sizes[i].second);
-    at += sizes[i].first + sizes[i].second;
+    blocks[i].summary = text.substr(offset, sizes[i].first);
+    blocks[i].new_distributions = text.substr(offset + sizes[i].first, sizes[i].second);
+    offset += sizes[i].first + sizes[i].second;
   }
   return report;
 }
 
 }  // namespace
 
-bool knows_ranks() { return true; }
+bool has_mpi_support() { return true; }
 
-MpiRanks::MpiRanks() {
-  int provided = 0;  // a rank that is alone has threads, of which only this one speaks
+MpiSession::MpiSession() {
+  int provided = 0;  // a single rank may use threads, but only this one calls MPI
   MPI_Init_thread(nullptr, nullptr, MPI_THREAD_FUNNELED, &provided);
   MPI_Comm_rank(MPI_COMM_WORLD, &rank_);
   MPI_Comm_size(MPI_COMM_WORLD, &size_);
 }
 
-MpiRanks::~MpiRanks() { MPI_Finalize(); }
+MpiSession::~MpiSession() { MPI_Finalize(); }
 
-void MpiRanks::abort(int exit_code) const {
+void MpiSession::abort(int exit_code) const {
   MPI_Abort(MPI_COMM_WORLD, exit_code);
   std::_Exit(exit_code);
 }
 
-std::string MpiRanks::shared(const std::string& said) const {
-  std::string text = said;
+std::string MpiSession::broadcast(const std::string& message) const {
+  std::string text = message;
   std::uint64_t size = text.size();
   MPI_Bcast(&size, 1, MPI_UINT64_T, 0, MPI_COMM_WORLD);
   text.resize(size);
@@ -141,68 +142,71 @@ std::string MpiRanks::shared(const std::string& said) const {
   return text;
 }
 
-std::vector<std::uint64_t> MpiRanks::gathered(std::uint64_t value) const {
+std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const {
   std::vector<std::uint64_t> values(static_cast<std::size_t>(size_));
   MPI_Allgather(&value, 1, MPI_UINT64_T, values.data(), 1, MPI_UINT64_T, MPI_COMM_WORLD);
   return values;
 }
 
-bool MpiRanks::lead(Leader& leader, const std::atomic<bool>& interrupted) const {
-  std::vector<std::pair<int, std::uint32_t> > idle;  // ranks that wait, and their errands
-  int at_work = size_ - 1;                           // ranks that have not been sent home
-  bool stopped = false;  // by whoever of the ranks was interrupted: all end
-  const auto send_out = [&](int rank, std::uint32_t blocks) {
-    const std::optional<Assignment> next = stopped ? std::nullopt : leader.assign(blocks);
-    const bool home = stopped || (!next && leader.over());
-    if (!next && !home) return false;
+bool MpiSession::run_coordinator(BlockScheduler& scheduler,
+                                 const std::atomic<bool>& interrupted) const {
+  std::vector<std::pair<int, std::uint32_t> > idle_workers;  // (rank, requested batch size)
+  int active_workers = size_ - 1;                            // ranks not yet told to stop
+  bool stopped = false;  // an interrupt on any rank stops all ranks
+  const auto try_assign = [&](int rank, std::uint32_t max_blocks) {
+    const std::optional<Assignment> next =
+        stopped ? std::nullopt : scheduler.next_assignment(max_blocks);
+    const bool should_stop = stopped || (!next && scheduler.is_done());
+    if (!next && !should_stop) return false;
     ByteWriter bytes;
     if (next) {
-      for (const std::uint32_t each : {next->design, next->first_block, next->blocks}) {
-        bytes.count(each);
+      for (const std::uint32_t field : {next->design, next->first_block, next->block_count}) {
+        bytes.write_varint(field);
       }
     }
-    send(bytes.take(), rank, kErrandTag);
-    at_work -= home ? 1 : 0;
+    send_message(bytes.take_bytes(), rank, kAssignmentTag);
+    active_workers -= should_stop ? 1 : 0;
     return true;
   };
-  while (at_work > 0) {
+  while (active_workers > 0) {
     stopped = stopped || interrupted.load();
-    std::erase_if(idle, [&](const auto& waits) { return send_out(waits.first, waits.second); });
+    std::erase_if(idle_workers,
+                  [&](const auto& request) { return try_assign(request.first, request.second); });
     MPI_Status status;
-    if (!arrived(MPI_ANY_SOURCE, kReport, status)) {
+    if (!probe_message(MPI_ANY_SOURCE, kReportTag, status)) {
       std::this_thread::sleep_for(std::chrono::microseconds(200));
       continue;
     }
-    Report report = unpacked(received(status));
-    stopped = stopped || report.interrupted;
-    leader.take(std::move(report.blocks));
-    idle.emplace_back(status.MPI_SOURCE, report.errand);
+    WorkerReport report = deserialize_report(receive_message(status));
+    stopped = stopped || report.was_interrupted;
+    scheduler.add_blocks(std::move(report.blocks));
+    idle_workers.emplace_back(status.MPI_SOURCE, report.next_batch_size);
   }
-  return leader.over();
+  return scheduler.is_done();
 }
 
-void MpiRanks::follow(CompiledDesigns& designs, const std::atomic<bool>& interrupted) const {
+void MpiSession::run_worker(DesignCache& designs, const std::atomic<bool>& interrupted) const {
   StudyWorker worker(designs);
-  Errand errand;
-  Report report;
+  BatchSizer sizer;
+  WorkerReport report;
   while (true) {
-    report.errand = errand.blocks();
-    report.interrupted = interrupted.load();
-    send(packed(report), 0, kReport);
+    report.next_batch_size = sizer.batch_size();
+    report.was_interrupted = interrupted.load();
+    send_message(serialize_report(report), 0, kReportTag);
     MPI_Status status;
-    while (!arrived(0, kErrandTag, status)) {
+    while (!probe_message(0, kAssignmentTag, status)) {
       std::this_thread::sleep_for(std::chrono::microseconds(200));
     }
-    const std::string order = received(status);
-    if (order.empty()) return;
-    ByteReader bytes(order);
-    const auto design = static_cast<std::uint32_t>(bytes.count());
-    const auto first = static_cast<std::uint32_t>(bytes.count());
-    const auto blocks = static_cast<std::uint32_t>(bytes.count());
-    const auto begun = std::chrono::steady_clock::now();
-    report.blocks = worker.work(design, first, blocks, interrupted);
-    const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begun;
-    errand.took(blocks, spent.count());
+    const std::string message = receive_message(status);
+    if (message.empty()) return;
+    ByteReader bytes(message);
+    const auto design = static_cast<std::uint32_t>(bytes.read_varint());
+    const auto first_block = static_cast<std::uint32_t>(bytes.read_varint());
+    const auto block_count = static_cast<std::uint32_t>(bytes.read_varint());
+    const auto start_time = std::chrono::steady_clock::now();
+    report.blocks = worker.simulate_blocks(design, first_block, block_count, interrupted);
+    const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start_time;
+    sizer.record_batch(block_count, elapsed.count());
   }
 }
 

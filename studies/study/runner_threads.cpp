@@ -11,69 +11,69 @@
 
 namespace nines {
 
-void Errand::took(std::uint32_t blocks, double seconds) {
-  constexpr double kErrand_s = 0.05;
-  const double fits = kErrand_s * blocks / std::max(1e-9, seconds);
-  blocks_ = static_cast<std::uint32_t>(std::clamp(fits, 1.0, 256.0));
+void BatchSizer::record_batch(std::uint32_t block_count, double elapsed_s) {
+  constexpr double kTargetBatchTime_s = 0.05;
+  const double ideal_size = kTargetBatchTime_s * block_count / std::max(1e-9, elapsed_s);
+  batch_size_ = static_cast<std::uint32_t>(std::clamp(ideal_size, 1.0, 256.0));
 }
 
-bool run_on_threads(Leader& leader, CompiledDesigns& designs, unsigned threads,
+bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned threads,
                     const std::atomic<bool>& interrupted) {
-  const unsigned count = threads == 0 ? usable_cores() : threads;
+  const unsigned thread_count = threads == 0 ? usable_cores() : threads;
   std::mutex mutex;
-  std::condition_variable wake;
+  std::condition_variable state_changed;
   std::exception_ptr failure;
   std::atomic<bool> stopped = false;
 
   const auto work = [&] {
     StudyWorker worker(designs);
-    Errand errand;
+    BatchSizer sizer;
     std::unique_lock lock(mutex);
     try {
-      while (!stopped && !leader.over()) {
-        const std::optional<Assignment> next = leader.assign(errand.blocks());
+      while (!stopped && !scheduler.is_done()) {
+        const std::optional<Assignment> next = scheduler.next_assignment(sizer.batch_size());
         if (!next) {
-          if (leader.over()) break;
-          wake.wait(lock);
+          if (scheduler.is_done()) break;
+          state_changed.wait(lock);
           continue;
         }
         lock.unlock();
-        const auto begun = std::chrono::steady_clock::now();
-        std::vector<StoredBlock> done =
-            worker.work(next->design, next->first_block, next->blocks, stopped);
-        const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begun;
-        errand.took(next->blocks, spent.count());
+        const auto start_time = std::chrono::steady_clock::now();
+        std::vector<StoredBlock> blocks =
+            worker.simulate_blocks(next->design, next->first_block, next->block_count, stopped);
+        const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start_time;
+        sizer.record_batch(next->block_count, elapsed.count());
         lock.lock();
         if (failure) break;
-        leader.take(std::move(done));
-        wake.notify_all();
+        scheduler.add_blocks(std::move(blocks));
+        state_changed.notify_all();
       }
     } catch (...) {
       if (!lock.owns_lock()) lock.lock();
       if (!failure) failure = std::current_exception();
       stopped = true;
     }
-    wake.notify_all();
+    state_changed.notify_all();
   };
 
-  // Interruption must be noticed inside long blocks, too.
+  // Poll `interrupted` on a separate thread, so that it also cancels a long block in progress.
   std::atomic<bool> finished = false;
-  std::thread watch([&] {
+  std::thread watcher([&] {
     while (!finished) {
       std::this_thread::sleep_for(std::chrono::milliseconds(5));
       if (!interrupted.load()) continue;
       stopped = true;
       const std::lock_guard lock(mutex);
-      wake.notify_all();
+      state_changed.notify_all();
     }
   });
   std::vector<std::thread> workers;
-  for (unsigned i = 0; i < count; ++i) workers.emplace_back(work);
-  for (std::thread& each : workers) each.join();
+  for (unsigned i = 0; i < thread_count; ++i) workers.emplace_back(work);
+  for (std::thread& thread : workers) thread.join();
   finished = true;
-  watch.join();
+  watcher.join();
   if (failure) std::rethrow_exception(failure);
-  return leader.over();
+  return scheduler.is_done();
 }
 
 }  // namespace nines

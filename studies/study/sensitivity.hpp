@@ -1,4 +1,4 @@
-// Effects of inputs: what becomes of the downtime if one figure is smaller, or larger.
+// One-at-a-time sensitivity analysis: how downtime changes when one input is lower or higher.
 #pragma once
 
 #include <array>
@@ -12,28 +12,28 @@
 namespace nines {
 
 struct InputEffect {
-  Input input;
+  InputValue input;
   bool has_range = false;
-  /// The downtime of all services as a multiple of that with the figure as written: at the low and
-  /// the high end of its range or, without a range, at half and twice its value (of a share, its
-  /// odds). 1: the runs show no difference. None: it was not tried, or makes no valid topology.
-  std::array<std::optional<double>, 2> times = {};
+  /// Total downtime relative to the baseline, with the input at the low and high end of its range
+  /// or, without a range, halved and doubled (for a probability, its odds). 1: no significant
+  /// difference. Nullopt: not tested, or the topology becomes invalid.
+  std::array<std::optional<double>, 2> downtime_ratios = {};
 
-  /// The larger of the two changes, as the size of its logarithm.
-  double weight() const;
+  /// Returns the larger |log ratio| of the two `downtime_ratios`.
+  double magnitude() const;
 };
 
 struct InputEffects {
-  Estimates usual;                   ///< with the figures as written; empty: nothing was simulated
-  std::vector<InputEffect> effects;  ///< the weightiest first
+  Estimates baseline;                ///< with the inputs as written; empty if nothing was simulated
+  std::vector<InputEffect> effects;  ///< by decreasing `magnitude()`
 };
 
-/// The inputs that a result rests on, in the order of the file, none of them tried.
-InputEffects inputs_of(const Topology& topology);
+/// Returns the inputs that the topology uses, in file order, with no effects measured yet.
+InputEffects list_input_effects(const Topology& topology);
 
-/// Each input in turn, under common random numbers. The work is bounded: of very many inputs the
-/// first are tried. An interruption leaves the rest untried.
-InputEffects try_inputs(const Loaded& loaded, const Campaign& campaign,
-                        const std::function<void(double share)>& progress = {});
+/// Varies each input in turn, under common random numbers. Tests at most the first 60 inputs; an
+/// interrupt leaves the remaining ones untested.
+InputEffects measure_input_effects(const LoadResult& loaded, const Campaign& campaign,
+                                   const std::function<void(double share)>& progress = {});
 
 }  // namespace nines

@@ -1,4 +1,8 @@
-// Study: which designs are made from one topology, what is asked of them, and for how long.
+// Study: a simulation experiment on one base topology. Each design is one combination of factor
+// levels, and is simulated in blocks of runs.
+//
+// Start here. A `BlockScheduler` hands out blocks, runner.hpp simulates them on threads or MPI
+// ranks, store/ saves them in SQLite, and study_estimates.hpp turns them into estimates.
 #pragma once
 
 #include <algorithm>
@@ -9,84 +13,87 @@
 
 #include "studies/estimate/campaign.hpp"
 #include "studies/study/factor.hpp"
-#include "studies/study/shift.hpp"
+#include "studies/study/perturbation.hpp"
 #include "topologies/language/diagnostic.hpp"
 #include "topologies/loading/load.hpp"
-#include "topologies/loading/trimmed.hpp"
+#include "topologies/loading/trim.hpp"
 
 namespace nines {
 
-enum class Sweep : unsigned char { full, one_at_a_time, latin_hypercube };
+enum class SweepKind : unsigned char { full_factorial, one_at_a_time, latin_hypercube };
 
-/// A measure that must not be larger than so much; or no less.
-struct Bound {
-  std::string measure;  ///< "unavailability"
+/// A constraint of a plan: an upper limit on a measure or, if `is_minimum`, a lower limit.
+struct MeasureBound {
+  std::string measure;  ///< the measure's key, such as "unavailability"
   double limit = 0.0;
-  double tolerance = 0.0;  ///< how much more or less of the measure makes no difference
-  bool at_least = false;
-  std::string service = {};     ///< of one among `own`
-  std::vector<Bound> own = {};  ///< of services that have another limit
+  double tolerance = 0.0;  ///< the indifference zone around `limit`, in the same unit
+  bool is_minimum = false;
+  std::string service = {};  ///< set only in an entry of `service_overrides`
+  std::vector<MeasureBound> service_overrides = {};  ///< for services with their own limit
 
-  const Bound& of(const std::string& name) const {
-    const auto at = std::ranges::find(own, name, &Bound::service);
-    return at == own.end() ? *this : *at;
+  const MeasureBound& for_service(const std::string& name) const {
+    const auto it = std::ranges::find(service_overrides, name, &MeasureBound::service);
+    return it == service_overrides.end() ? *this : *it;
   }
-  /// Only services with limits of their own are bound.
-  bool is_for_some() const { return !own.empty() && limit == (at_least ? 0.0 : 1.0); }
+  /// True if the bound constrains only the services in `service_overrides`.
+  bool has_only_overrides() const {
+    return !service_overrides.empty() && limit == (is_minimum ? 0.0 : 1.0);
+  }
 };
 
-/// What `nines plan` asks.
-struct PlanQuestion {
-  std::vector<Bound> bounds;  ///< each on every service that has the measure
-  double confidence = 0.95;   ///< of the whole answer
-  /// Least probability that a lifetime of the purchase has no violation of the RTO or the RPO.
-  double lifetimes_without_violation = 0.9;
-  double tolerance = 0.05;          ///< as a share of a bound
-  double cost_tolerance = 0.0;      ///< designs whose yearly costs differ less are equally cheap
-  std::string cost_tolerance_text;  ///< as it is written, with its currency
-  std::uint64_t runs_at_most = 0;   ///< of a design
-  std::optional<double> horizon_s;  ///< if the study says how long; else see `PlanHorizon`
+/// The objectives and settings of `nines plan`.
+struct PlanSettings {
+  std::vector<MeasureBound> bounds;  ///< each applies to every service that has the measure
+  double confidence = 0.95;          ///< probability of correct selection
+  /// Required probability that the asset lifetime passes with no violation of the RTO or the RPO.
+  double min_violation_free_share = 0.9;
+  double tolerance = 0.05;          ///< the indifference zone, as a share of each bound
+  double cost_tolerance = 0.0;      ///< yearly costs that differ by less count as equal
+  std::string cost_tolerance_text;  ///< as written, with its currency
+  std::uint64_t max_runs = 0;       ///< run limit of each design
+  std::optional<double> horizon_s;  ///< nullopt: `PlanHorizon` chooses the length of a run
 };
 
-/// One combination of levels. `levels` has one for each factor; none: as the topology has it.
+/// One combination of levels: a level index for each factor, or nullopt to keep the base value.
 struct StudyDesign {
   std::vector<std::optional<std::size_t>> levels;
 };
 
 struct Study {
-  std::string name;  ///< of the file, without directory and ending
+  std::string name;  ///< the file name, without directory and extension
   std::string title;
   std::vector<Factor> factors;
-  Sweep sweep = Sweep::full;
+  SweepKind sweep = SweepKind::full_factorial;
   std::vector<StudyDesign> designs;
-  std::vector<std::string> measures;  ///< those to tell; empty: all
-  Campaign campaign;                  ///< of each design
-  Trim trim;                          ///< what of each design is simulated
-  PlanQuestion plan;
-  std::optional<Shift> shift;  ///< of all designs, where a plan tries a doubt
+  std::vector<std::string> measures;  ///< keys of the measures to report; empty: all
+  Campaign campaign;                  ///< simulation settings, shared by all designs
+  TrimOptions trim;  ///< restricts each design to failures only, or to one experiment
+  PlanSettings plan;
+  std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
 
-  /// "web servers = 4, mode = synchronous"; "as it is" where nothing is changed.
+  /// Returns a text such as "web servers = 4, mode = synchronous", or "as it is" for no changes.
   std::string label(std::size_t design) const;
 };
 
-/// Everything that a study is made from, as texts: what a store keeps, and what ranks are told.
+/// The source texts of a study. A store saves them, and rank 0 broadcasts them to the other ranks.
 struct StudyTexts {
-  std::string path;  ///< of the study
+  std::string path;  ///< path of the study file
   std::string text;
   std::string topology_path;
   std::string topology_text;
-  std::string catalogue_path;  ///< of the parts; empty: there is none
+  std::string catalogue_path;  ///< empty if the study has no catalogue
   std::string catalogue_text;
-  NamedFiles files;            ///< that the topology and its designs name
-  bool ends_in_doubt = false;  ///< see Campaign; of stores from before it went on
-  bool plain = false;  ///< no rare-event sampling: by --plain, or of stores from before it existed
-  /// False for stores of earlier releases, whose exports must stay as they were.
+  DataFiles files;                    ///< data files that the topology and its designs refer to
+  bool uses_legacy_stopping = false;  ///< old stores: stop once precise, even if undersampled
+  /// Set by `--plain`, and in stores that predate rare-event sampling.
+  bool plain_runs_only = false;
+  /// False for stores of earlier releases, whose exported results must not change.
   bool warnings_widen_differences = true;
-  /// The seed of a plan, whose runs are not those of a study. None: the texts are of a study.
+  /// Set only in the store of a plan, whose runs cannot be mixed with those of a study.
   std::optional<std::uint64_t> plan_seed;
 };
-/// Its texts, by their keys in a store.
-inline constexpr std::array<std::pair<const char*, std::string StudyTexts::*>, 6> kStudyTexts{
+/// The string members of `StudyTexts`, with their keys in the store's `study` table.
+inline constexpr std::array<std::pair<const char*, std::string StudyTexts::*>, 6> kStudyTextKeys{
     {{"study_path", &StudyTexts::path},
      {"study", &StudyTexts::text},
      {"topology_path", &StudyTexts::topology_path},
@@ -96,57 +103,57 @@ inline constexpr std::array<std::pair<const char*, std::string StudyTexts::*>, 6
 
 struct LoadedStudy {
   StudyTexts texts;
-  Source source{"", ""};
-  std::optional<Source> catalogue = {};
-  std::optional<Loaded> base = {};                     ///< the topology that is varied
-  std::optional<Study> study = {};                     ///< absent if there is anything wrong
-  std::vector<Diagnostic> diagnostics = {};            ///< in the study
-  std::vector<Diagnostic> catalogue_diagnostics = {};  ///< in the catalogue
+  SourceText source{"", ""};
+  std::optional<SourceText> catalogue = {};
+  std::optional<LoadResult> base = {};       ///< the topology that the study varies
+  std::optional<Study> study = {};           ///< nullopt if there are errors
+  std::vector<Diagnostic> diagnostics = {};  ///< errors in the study file
+  std::vector<Diagnostic> catalogue_diagnostics = {};
 };
 
-inline constexpr std::size_t kMostDesigns = 100'000;
-inline constexpr std::uint64_t kMostRunsOfDesign = kMostRuns;
+inline constexpr std::size_t kMaxDesigns = 100'000;
+inline constexpr std::uint64_t kMaxRunsPerDesign = kMaxRuns;
 
-/// Reads a study and the files that it names. Throws std::runtime_error, with the path and the
-/// system's words, if one cannot be read.
+/// Loads a study file and the files that it refers to. Throws std::runtime_error, with the path and
+/// the system's error message, if the study file cannot be read.
 LoadedStudy load_study_file(const std::string& path);
-/// The same from texts. What is wrong is in the diagnostics; of designs only what the study says is
-/// looked at: see `design_document`. `base`: the topology, where it is loaded already.
-LoadedStudy load_study(StudyTexts texts, std::optional<Loaded> base = {});
-/// All that is wrong with a study, its catalogue or its topology, for people.
-std::string render(const LoadedStudy& loaded);
+/// Loads a study from texts, and records errors in the result. Does not validate each design; see
+/// `validate_designs`. Pass `base` if the topology is already loaded.
+LoadedStudy load_study(StudyTexts texts, std::optional<LoadResult> base = {});
+/// Formats all errors of a study, its catalogue and its topology for the user.
+std::string format_study_errors(const LoadedStudy& loaded);
 
-// Designs by the sweep that a study asks for.
+// These three functions fill `study.designs`, one for each `SweepKind`.
 void add_one_at_a_time(Study& study);
-void add_all_combinations(Study& study, std::size_t designs);
-/// McKay, Beckman, Conover, "A comparison of three methods for selecting values of input
-/// variables", Technometrics 21 (1979): each factor's levels in an order of its own.
-void add_latin_hypercube(Study& study, std::size_t designs);
+void add_full_factorial(Study& study, std::size_t design_count);
+/// Shuffles the levels of each factor independently (McKay, Beckman and Conover, "A comparison of
+/// three methods for selecting values of input variables", Technometrics 21, 1979).
+void add_latin_hypercube(Study& study, std::size_t design_count);
 
-/// The topology of a design. Its diagnostics are places in the base topology's text.
-Loaded design_document(const Study& study, const Loaded& base, std::size_t design);
-/// The same before parts are taken away and an input is shifted: types and ranges are as written.
-Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design);
+/// Applies a design's changes to `base` and loads the result. Errors point into the text of `base`.
+LoadResult load_design_topology(const Study& study, const LoadResult& base, std::size_t design);
+/// Loads a design without its removals and perturbation, so that types and ranges stay as written.
+LoadResult load_design_before_removals(const Study& study, const LoadResult& base,
+                                       std::size_t design);
 
-/// Returns the error, at its place in the study, that makes a design invalid. None: the design is
-/// valid, or only has too little capacity, too little room or too few components.
-std::optional<Diagnostic> mistake_in_design(const Study& study, const Loaded& base,
+/// Returns the error that makes a design invalid, located in the study file. Returns nullopt if the
+/// design is valid, or is only short of serving capacity, host capacity or components.
+std::optional<Diagnostic> find_design_error(const Study& study, const LoadResult& base,
                                             std::size_t design);
 
-/// What is wrong with the designs, each named with the levels that make it; nothing: all are valid.
-/// Files that only designs name are then in the texts, too. `progress` is told how many have been
-/// looked at, and `number` how many are wrong.
-std::string invalid_designs(LoadedStudy& loaded,
-                            const std::function<void(std::size_t)>& progress = {},
-                            std::size_t* number = nullptr);
+/// Loads every design, and returns the formatted errors ("" if all are valid). Adds the data files
+/// that only designs use to `loaded.texts`. `progress` receives the number of designs checked.
+std::string validate_designs(LoadedStudy& loaded,
+                             const std::function<void(std::size_t)>& progress = {},
+                             std::size_t* invalid_count = nullptr);
 
-/// Where the studies that come with nines are: their names, and the path of one; empty if none is
-/// called so.
+/// Returns the names of the studies that ship with nines.
 std::vector<std::string> study_library_names();
+/// Returns the path of the library study called `name`, or "" if there is none.
 std::string study_library_path(const std::string& name);
 
-/// The declaration of a study file, and its JSON Schema.
-const Record& study_record();
-std::string study_schema();
+/// Returns the declaration of all keys of a study file.
+const MapSchema& study_file_schema();
+std::string study_json_schema();
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// The designs of a study: which combinations of levels there are, and the topology of each.
+// Generates the designs of a study (combinations of levels), and builds the topology of each.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -9,115 +9,120 @@
 #include "studies/study/study.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"
+#include "topologies/loading/removal.hpp"
 #include "topologies/loading/what_if.hpp"
-#include "topologies/loading/without.hpp"
 
 namespace nines {
 namespace {
 
-std::vector<Change> changes_of_design(const Study& study, std::size_t design) {
-  std::vector<Change> changes;
+std::vector<DocumentChange> changes_of_design(const Study& study, std::size_t design) {
+  std::vector<DocumentChange> changes;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
     const auto& level = study.designs[design].levels[f];
     if (!level) continue;
-    for (const Change& change : study.factors[f].levels[*level].changes) changes.push_back(change);
+    for (const DocumentChange& change : study.factors[f].levels[*level].changes)
+      changes.push_back(change);
   }
   return changes;
 }
 
-/// `components.lte: none`.
-bool takes_part_away(const Change& change) {
-  const Node& value = change.value;
-  if (value.kind != Node::Kind::scalar || value.quoted || value.text != "none") return false;
+/// True for a change that removes a named entry, such as `components.lte: none`.
+bool is_removal(const DocumentChange& change) {
+  const YamlValue& value = change.value;
+  if (value.kind != YamlValue::Kind::scalar || value.is_quoted || value.text != "none")
+    return false;
   if (change.path.size() != 2 || change.path.front() == "types") return false;
-  const Parameter* const section = find_parameter(document_record(), change.path.front());
-  return section != nullptr && section->type == Type::table;
+  const Parameter* const section = find_parameter(document_schema(), change.path.front());
+  return section != nullptr && section->type == ValueType::table;
 }
 
-/// The parts that changes take away, by their names after all other changes.
-std::vector<std::string> parts_taken_away(const std::vector<Change>& changes) {
+/// Returns the entries that `changes` remove, with ranges expanded to their new sizes.
+std::vector<std::string> removed_names(const std::vector<DocumentChange>& changes) {
   std::vector<std::string> names;
-  for (const Change& change : changes) {
-    if (!takes_part_away(change)) continue;
+  for (const DocumentChange& change : changes) {
+    if (!is_removal(change)) continue;
     std::string key = change.path.back();
-    for (const Change& other : changes) {
-      if (!other.renamed.empty() && other.path == change.path) key = other.renamed;
+    for (const DocumentChange& other : changes) {
+      if (!other.new_key.empty() && other.path == change.path) key = other.new_key;
     }
     std::string problem;
-    for (const std::string& name : expanded(key, problem)) {
+    for (const std::string& name : expand_name_range(key, problem)) {
       names.push_back(change.path.front() + "." + name);
     }
   }
   return names;
 }
 
-/// What a choice leaves without any use is not bought. A design that does not work without it
-/// either stays as it is, with its own errors.
-Loaded without_unused(Loaded design) {
-  const auto has_only_unused = [](const Loaded& loaded) {
-    return !loaded.topology && std::ranges::all_of(loaded.diagnostics, &Diagnostic::unused);
+/// Removes the entries that a level leaves unused, so that they are not paid for. If the design is
+/// still invalid without them, returns it unchanged with its original errors.
+LoadResult remove_unused_entries(LoadResult design) {
+  const auto has_only_unused = [](const LoadResult& loaded) {
+    return !loaded.topology && std::ranges::all_of(loaded.errors, &Diagnostic::is_unused_entry);
   };
   if (!has_only_unused(design)) return design;
-  Loaded less = design;
-  std::vector<std::string> gone;
-  while (has_only_unused(less) && drop_idle(less, gone))
-    less = load_topology(less.source, std::move(less.root), less.files);
-  return less.topology ? std::move(less) : std::move(design);
+  LoadResult reduced = design;
+  std::vector<std::string> removed;
+  while (has_only_unused(reduced) && remove_ineffective(reduced, removed))
+    reduced = load_topology(reduced.source, std::move(reduced.root), reduced.files);
+  return reduced.topology ? std::move(reduced) : std::move(design);
 }
 
-Loaded with_all_parts(const Loaded& base, std::vector<Change> changes) {
-  std::erase_if(changes, takes_part_away);
+LoadResult load_without_removals(const LoadResult& base, std::vector<DocumentChange> changes) {
+  std::erase_if(changes, is_removal);
   if (changes.empty()) {
-    Loaded as_written = base;
-    // Where that does not work, another design has taken its place: see load_study.
-    if (!base.diagnostics.empty()) as_written.topology.reset();
+    LoadResult as_written = base;
+    // If the base has errors, `topology` is that of a substitute design; see `load_study`.
+    if (!base.errors.empty()) as_written.topology.reset();
     return as_written;
   }
-  Node root = base.root;
-  // Whole parts before keys within them; names last, since paths say the old ones.
-  std::ranges::stable_sort(changes, [](const Change& a, const Change& b) {
-    return std::pair(!a.renamed.empty(), a.path.size()) <
-           std::pair(!b.renamed.empty(), b.path.size());
+  YamlValue root = base.root;
+  // Apply outer paths before the keys inside them, and renames last, since paths use the old names.
+  std::ranges::stable_sort(changes, [](const DocumentChange& a, const DocumentChange& b) {
+    return std::pair(!a.new_key.empty(), a.path.size()) <
+           std::pair(!b.new_key.empty(), b.path.size());
   });
-  make_changes(changes, root);
+  apply_changes(changes, root);
   return load_topology(base.source, std::move(root), base.files);
 }
 
-Loaded with_changes(const Study& study, const Loaded& base, const std::vector<Change>& changes) {
-  Loaded loaded = with_all_parts(base, changes);
-  const std::vector<std::string> gone = parts_taken_away(changes);
-  if (gone.empty() && !changes.empty()) loaded = without_unused(std::move(loaded));
-  if (study.shift) loaded = shifted(std::move(loaded), *study.shift);
-  return changed(std::move(loaded), {.set = {}, .without = gone}).loaded;
+LoadResult load_with_changes(const Study& study, const LoadResult& base,
+                             const std::vector<DocumentChange>& changes) {
+  LoadResult loaded = load_without_removals(base, changes);
+  const std::vector<std::string> removed = removed_names(changes);
+  if (removed.empty() && !changes.empty()) loaded = remove_unused_entries(std::move(loaded));
+  if (study.perturbation) loaded = apply_perturbation(std::move(loaded), *study.perturbation);
+  return apply_what_if(std::move(loaded), {.assignments = {}, .removals = removed}).loaded;
 }
 
-/// Whether a design is valid with other levels of its `count` factors: with the largest of all, or
-/// with any level of one.
-bool is_valid_at_another_count(const Study& study, const Loaded& base, std::size_t design) {
-  const auto is_valid = [&](const std::vector<const Level*>& levels) {
-    std::vector<Change> changes;
-    for (const Level* level : levels) append(changes, level->changes);
-    return with_changes(study, base, changes).topology != nullptr;
+/// True if the design becomes valid with all `count` factors at their largest level, or with one of
+/// them at any other level.
+bool is_valid_at_another_count(const Study& study, const LoadResult& base, std::size_t design) {
+  const auto is_valid = [&](const std::vector<const FactorLevel*>& levels) {
+    std::vector<DocumentChange> changes;
+    for (const FactorLevel* level : levels) append(changes, level->changes);
+    return load_with_changes(study, base, changes).topology != nullptr;
   };
-  std::vector<const Level*> own;
-  std::vector<const Level*> largest;
-  std::vector<std::pair<std::size_t, const Factor*>> counts;  // with their positions in `own`
+  std::vector<const FactorLevel*> design_levels;
+  std::vector<const FactorLevel*> largest_levels;
+  // (position in `design_levels`, factor)
+  std::vector<std::pair<std::size_t, const Factor*>> count_factors;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& number = study.designs[design].levels[f];
-    if (!number) continue;
-    const std::vector<Level>& levels = study.factors[f].levels;
-    const Level& level = levels[*number];
-    const bool is_count = !level.changes.empty() && !level.changes.front().renamed.empty();
-    if (is_count) counts.emplace_back(own.size(), &study.factors[f]);
-    own.push_back(&level);
-    largest.push_back(is_count ? &*std::ranges::max_element(levels, {}, &Level::number) : &level);
+    const auto& level_index = study.designs[design].levels[f];
+    if (!level_index) continue;
+    const std::vector<FactorLevel>& levels = study.factors[f].levels;
+    const FactorLevel& level = levels[*level_index];
+    const bool is_count = !level.changes.empty() && !level.changes.front().new_key.empty();
+    if (is_count) count_factors.emplace_back(design_levels.size(), &study.factors[f]);
+    design_levels.push_back(&level);
+    largest_levels.push_back(
+        is_count ? &*std::ranges::max_element(levels, {}, &FactorLevel::numeric_value) : &level);
   }
-  if (is_valid(largest)) return true;
-  for (const auto& [position, factor] : counts) {
-    std::vector<const Level*> other = own;
-    for (const Level& level : factor->levels) {
-      other[position] = &level;
-      if (is_valid(other)) return true;
+  if (is_valid(largest_levels)) return true;
+  for (const auto& [position, factor] : count_factors) {
+    std::vector<const FactorLevel*> trial_levels = design_levels;
+    for (const FactorLevel& level : factor->levels) {
+      trial_levels[position] = &level;
+      if (is_valid(trial_levels)) return true;
     }
   }
   return false;
@@ -137,125 +142,129 @@ std::string Study::label(std::size_t design) const {
 }
 
 void add_one_at_a_time(Study& study) {
-  const std::size_t factors = study.factors.size();
-  study.designs.push_back({std::vector<std::optional<std::size_t>>(factors)});
-  for (std::size_t f = 0; f < factors; ++f) {
+  const std::size_t factor_count = study.factors.size();
+  study.designs.push_back({std::vector<std::optional<std::size_t>>(factor_count)});
+  for (std::size_t f = 0; f < factor_count; ++f) {
     for (std::size_t l = 0; l < study.factors[f].levels.size(); ++l) {
-      study.designs.push_back({std::vector<std::optional<std::size_t>>(factors)});
+      study.designs.push_back({std::vector<std::optional<std::size_t>>(factor_count)});
       study.designs.back().levels[f] = l;
     }
   }
 }
 
-void add_all_combinations(Study& study, std::size_t designs) {
-  std::vector<std::size_t> at(study.factors.size(), 0);
-  for (std::size_t d = 0; d < designs; ++d) {
-    study.designs.push_back({{at.begin(), at.end()}});
-    for (std::size_t f = at.size(); f-- > 0;) {
-      if (++at[f] < study.factors[f].levels.size()) break;
-      at[f] = 0;
+void add_full_factorial(Study& study, std::size_t design_count) {
+  std::vector<std::size_t> level_indices(study.factors.size(), 0);
+  for (std::size_t d = 0; d < design_count; ++d) {
+    study.designs.push_back({{level_indices.begin(), level_indices.end()}});
+    for (std::size_t f = level_indices.size(); f-- > 0;) {
+      if (++level_indices[f] < study.factors[f].levels.size()) break;
+      level_indices[f] = 0;
     }
   }
 }
 
-void add_latin_hypercube(Study& study, std::size_t designs) {
-  study.designs.resize(designs);
+void add_latin_hypercube(Study& study, std::size_t design_count) {
+  study.designs.resize(design_count);
   for (const Factor& factor : study.factors) {
-    std::vector<std::size_t> order(designs);
-    for (std::size_t i = 0; i < designs; ++i) order[i] = i;
+    std::vector<std::size_t> permutation(design_count);
+    for (std::size_t i = 0; i < design_count; ++i) permutation[i] = i;
     const std::uint64_t stream = stable_hash("latin hypercube/" + factor.name);
-    for (std::size_t i = designs; i-- > 1;) {
+    for (std::size_t i = design_count; i-- > 1;) {
       const double u =
-          draw_units(study.campaign.seed, {stream, 0, static_cast<std::uint32_t>(i)}).first;
-      std::swap(order[i], order[static_cast<std::size_t>(u * static_cast<double>(i + 1))]);
+          draw_uniforms(study.campaign.seed, {stream, 0, static_cast<std::uint32_t>(i)}).first;
+      std::swap(permutation[i],
+                permutation[static_cast<std::size_t>(u * static_cast<double>(i + 1))]);
     }
-    for (std::size_t d = 0; d < designs; ++d) {
-      study.designs[d].levels.emplace_back(order[d] * factor.levels.size() / designs);
+    for (std::size_t d = 0; d < design_count; ++d) {
+      study.designs[d].levels.emplace_back(permutation[d] * factor.levels.size() / design_count);
     }
   }
 }
 
-Loaded design_document(const Study& study, const Loaded& base, std::size_t design) {
-  return with_changes(study, base, changes_of_design(study, design));
+LoadResult load_design_topology(const Study& study, const LoadResult& base, std::size_t design) {
+  return load_with_changes(study, base, changes_of_design(study, design));
 }
 
-Loaded design_with_all_parts(const Study& study, const Loaded& base, std::size_t design) {
-  return with_all_parts(base, changes_of_design(study, design));
+LoadResult load_design_before_removals(const Study& study, const LoadResult& base,
+                                       std::size_t design) {
+  return load_without_removals(base, changes_of_design(study, design));
 }
 
-std::optional<Diagnostic> mistake_in_design(const Study& study, const Loaded& base,
+std::optional<Diagnostic> find_design_error(const Study& study, const LoadResult& base,
                                             std::size_t design) {
-  const std::vector<Change> changes = changes_of_design(study, design);
-  const Loaded loaded = with_changes(study, base, changes);
-  if (loaded.topology || loaded.never_stands) return std::nullopt;
-  const auto error = std::ranges::find(loaded.diagnostics, false, &Diagnostic::too_small);
-  if (error == loaded.diagnostics.end()) return std::nullopt;
-  const auto has_error = [&](const std::vector<Change>& others) {
-    return std::ranges::count(with_changes(study, base, others).diagnostics, error->message,
+  const std::vector<DocumentChange> changes = changes_of_design(study, design);
+  const LoadResult loaded = load_with_changes(study, base, changes);
+  if (loaded.topology || loaded.is_never_available) return std::nullopt;
+  const auto error = std::ranges::find(loaded.errors, false, &Diagnostic::is_capacity_error);
+  if (error == loaded.errors.end()) return std::nullopt;
+  const auto has_error = [&](const std::vector<DocumentChange>& others) {
+    return std::ranges::count(load_with_changes(study, base, others).errors, error->message,
                               &Diagnostic::message) > 0;
   };
-  // A list with one number for each member does not fit a count that varies: that is no shortage.
-  const bool is_of_a_list = error->message.find(" number") != std::string::npos;
-  if (!is_of_a_list && is_valid_at_another_count(study, base, design)) return std::nullopt;
-  Diagnostic mistake{study.factors.empty() ? Place{} : study.factors.front().place,
-                     fmt::format("design {} ({}) is no valid topology: {}", design + 1,
-                                 study.label(design), error->message),
-                     error->hint};
+  // A per-member list whose length does not match a varied count is an input error, not a shortage.
+  const bool is_list_length_error = error->message.find(" number") != std::string::npos;
+  if (!is_list_length_error && is_valid_at_another_count(study, base, design)) return std::nullopt;
+  Diagnostic diagnostic{study.factors.empty() ? SourceSpan{} : study.factors.front().span,
+                        fmt::format("design {} ({}) is no valid topology: {}", design + 1,
+                                    study.label(design), error->message),
+                        error->hint};
   std::size_t next = 0;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
     const auto& level = study.designs[design].levels[f];
     const Factor& factor = study.factors[f];
     for (std::size_t i = 0; level && i < factor.levels[*level].changes.size(); ++i, ++next) {
-      std::vector<Change> others = changes;
+      std::vector<DocumentChange> others = changes;
       others.erase(others.begin() + static_cast<std::ptrdiff_t>(next));
       if (has_error(others)) continue;
-      const Change& change = changes[next];
+      const DocumentChange& change = changes[next];
       const bool is_in_factor =
-          change.renamed.empty() && !(change.path.size() == 2 && change.path[0] == "types");
-      mistake.place = is_in_factor ? change.value.place : factor.place;
+          change.new_key.empty() && !(change.path.size() == 2 && change.path[0] == "types");
+      diagnostic.span = is_in_factor ? change.value.span : factor.span;
       if (error->message.find(change.value.text) != std::string::npos && !change.value.text.empty())
-        return mistake;
+        return diagnostic;
     }
   }
-  return mistake;
+  return diagnostic;
 }
 
-std::string invalid_designs(LoadedStudy& all, const std::function<void(std::size_t)>& progress,
-                            std::size_t* number) {
-  const Study& study = *all.study;
-  Loaded& base = *all.base;
-  constexpr std::size_t kMostShown = 5;
+std::string validate_designs(LoadedStudy& loaded_study,
+                             const std::function<void(std::size_t)>& progress,
+                             std::size_t* invalid_count) {
+  const Study& study = *loaded_study.study;
+  LoadResult& base = *loaded_study.base;
+  constexpr std::size_t kMaxErrorsShown = 5;
   std::string out;
-  std::size_t wrong = 0;
+  std::size_t invalid = 0;
   std::string currency = base.topology->costs.currency;
   for (std::size_t d = 0; d < study.designs.size(); ++d) {
     if (progress) progress(d);
-    const Loaded loaded = design_document(study, base, d);
+    const LoadResult loaded = load_design_topology(study, base, d);
     base.files.contents.insert(loaded.files.contents.begin(), loaded.files.contents.end());
     if (loaded.topology && currency.empty()) currency = loaded.topology->costs.currency;
     if (loaded.topology && !loaded.topology->costs.currency.empty() &&
         loaded.topology->costs.currency != currency) {
-      if (++wrong > kMostShown) continue;
+      if (++invalid > kMaxErrorsShown) continue;
       out += fmt::format("design {} ({}) has prices in {}, others in {}; expected one currency\n",
                          d + 1, study.label(d), loaded.topology->costs.currency, currency);
       continue;
     }
     if (loaded.topology) {
-      const auto has = [&](const TopologyService& service) {
+      const auto has_service = [&](const TopologyService& service) {
         return std::ranges::any_of(loaded.topology->services, [&](const TopologyService& other) {
           return other.name == service.name;
         });
       };
       const auto& services = base.topology->services;
-      if (std::ranges::all_of(services, has)) continue;
+      if (std::ranges::all_of(services, has_service)) continue;
     }
-    if (++wrong > kMostShown) continue;
+    if (++invalid > kMaxErrorsShown) continue;
     out += fmt::format("design {} ({}) is no valid topology:\n", d + 1, study.label(d));
-    out += render(loaded.diagnostics, loaded.source);
+    out += format_diagnostics(loaded.errors, loaded.source);
   }
-  if (wrong > kMostShown) out += fmt::format("and {} designs more\n", wrong - kMostShown);
-  if (number != nullptr) *number = wrong;
-  all.texts.files = base.files;
+  if (invalid > kMaxErrorsShown)
+    out += fmt::format("and {} designs more\n", invalid - kMaxErrorsShown);
+  if (invalid_count != nullptr) *invalid_count = invalid;
+  loaded_study.texts.files = base.files;
   return out;
 }
 

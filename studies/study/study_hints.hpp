@@ -1,17 +1,17 @@
-// Hints for studies, with the names that their topology has.
+// Example YAML for the hints of study errors, using names from the user's topology.
 #pragma once
 
 #include <string>
 
 #include "models/declarations/declaration.hpp"
-#include "topologies/language/located.hpp"
+#include "topologies/language/yaml_value.hpp"
 
 namespace nines {
 
-/// "need: {path: groups.web.need, values: [1, 2]}": a factor that the topology can have.
-std::string example_of_factor(const Node& topology);
+/// Returns a sample factor, such as "need: {path: groups.web.need, values: [1, 2]}".
+std::string example_of_factor(const YamlValue& topology);
 
-/// "values: [1, 2]": levels of what a path leads to. Null: a number of components.
+/// Returns sample levels for `parameter` (null for a `count` factor), such as "values: [1, 2]".
 std::string example_of_values(const Parameter* parameter);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Loads a study and the files that it names.
+// Loads a study file, its topology and its catalogue.
 #include <filesystem>
 #include <stdexcept>
 
@@ -12,33 +12,33 @@
 namespace nines {
 namespace {
 
-std::string read_text(const std::string& path) {
-  TextFile file = read_text_file(path, kMostBytes);
-  if (file.bytes <= kMostBytes) return std::move(file.text);
+std::string read_document_text(const std::string& path) {
+  TextFile file = read_text_file(path, kMaxDocumentBytes);
+  if (file.size_bytes <= kMaxDocumentBytes) return std::move(file.text);
   throw std::runtime_error(
-      fmt::format("{}: has {} bytes, the limit is {}", path, file.bytes, kMostBytes));
+      fmt::format("{}: has {} bytes, the limit is {}", path, file.size_bytes, kMaxDocumentBytes));
 }
 
-/// Where a study's text says that a file is, from the folder of the study.
-std::string beside(const std::string& study, const std::string& name) {
+/// Resolves the file name `name` relative to the folder of the study file.
+std::string resolve_beside_study(const std::string& study_path, const std::string& name) {
   const std::filesystem::path path(name);
   if (path.is_absolute()) return name;
-  return (std::filesystem::path(study).parent_path() / path).string();
+  return (std::filesystem::path(study_path).parent_path() / path).string();
 }
 
-/// The value of a key at the top, without checking anything else.
-const Node* top_key(const Node& root, const char* key) {
-  const Node* node = root.find(key);
-  return node != nullptr && node->kind == Node::Kind::scalar ? node : nullptr;
+/// Returns the value of a top-level key, or null if it is missing or not a scalar.
+const YamlValue* find_top_level_scalar(const YamlValue& root, const char* key) {
+  const YamlValue* node = root.find(key);
+  return node != nullptr && node->kind == YamlValue::Kind::scalar ? node : nullptr;
 }
 
-/// Where the topology as written does not work, the first design that does takes its place: what
-/// the study varies may be the very thing that is wrong. Returns whether there is any.
-bool find_design_that_works(const Study& study, Loaded& base) {
-  constexpr std::size_t kMostTried = 500;
-  const std::size_t step = 1 + study.designs.size() / kMostTried;
+/// Replaces an invalid base topology with the first valid design, since the study may vary the very
+/// value that is wrong. Tries up to 500 evenly spaced designs; returns false if none is valid.
+bool substitute_valid_design(const Study& study, LoadResult& base) {
+  constexpr std::size_t kMaxDesignsTried = 500;
+  const std::size_t step = 1 + study.designs.size() / kMaxDesignsTried;
   for (std::size_t d = 0; d < study.designs.size(); d += step) {
-    Loaded design = design_document(study, base, d);
+    LoadResult design = load_design_topology(study, base, d);
     if (!design.topology) continue;
     base.topology = std::move(design.topology);
     return true;
@@ -49,73 +49,74 @@ bool find_design_that_works(const Study& study, Loaded& base) {
 }  // namespace
 
 LoadedStudy load_study_file(const std::string& path) {
-  LoadedStudy refused;
+  LoadedStudy failed;
   StudyTexts texts;
   texts.path = path;
-  texts.text = read_text(path);
-  Source source(path, texts.text);
+  texts.text = read_document_text(path);
+  SourceText source(path, texts.text);
   Diagnostics diagnostics;
-  const Node root = read_document(source, diagnostics);
-  if (const Node* topology = top_key(root, "topology")) {
-    std::string at = beside(path, topology->text);
+  const YamlValue root = parse_yaml(source, diagnostics);
+  if (const YamlValue* topology = find_top_level_scalar(root, "topology")) {
+    std::string resolved_path = resolve_beside_study(path, topology->text);
     std::error_code error;
-    const bool bare = topology->text.find('/') == std::string::npos &&
-                      !topology->text.ends_with(".yaml") && !topology->text.ends_with(".json");
-    if (bare && !std::filesystem::exists(at, error)) {
-      at = library_path(topology->text);
-      if (at.empty()) {
-        diagnostics.add(
-            topology->place,
+    const bool is_bare_name = topology->text.find('/') == std::string::npos &&
+                              !topology->text.ends_with(".yaml") &&
+                              !topology->text.ends_with(".json");
+    if (is_bare_name && !std::filesystem::exists(resolved_path, error)) {
+      resolved_path = library_path(topology->text);
+      if (resolved_path.empty()) {
+        diagnostics.add_error(
+            topology->span,
             fmt::format("no file and no topology of the library is called '{}'", topology->text),
-            suggest(topology->text, library_names()));
+            suggestion_for(topology->text, library_names()));
       }
     }
-    if (!at.empty()) {
+    if (!resolved_path.empty()) {
       try {
-        texts.topology_text = read_text(at);
-        texts.topology_path = at;
-        texts.files.directory = std::filesystem::absolute(at).parent_path().string();
+        texts.topology_text = read_document_text(resolved_path);
+        texts.topology_path = resolved_path;
+        texts.files.directory = std::filesystem::absolute(resolved_path).parent_path().string();
       } catch (const std::runtime_error& failure) {
-        diagnostics.add(topology->place,
-                        fmt::format("the topology cannot be read: {}", failure.what()));
+        diagnostics.add_error(topology->span,
+                              fmt::format("the topology cannot be read: {}", failure.what()));
       }
     }
   }
-  if (const Node* catalogue = top_key(root, "catalogue")) {
+  if (const YamlValue* catalogue = find_top_level_scalar(root, "catalogue")) {
     try {
-      texts.catalogue_path = beside(path, catalogue->text);
-      texts.catalogue_text = read_text(texts.catalogue_path);
+      texts.catalogue_path = resolve_beside_study(path, catalogue->text);
+      texts.catalogue_text = read_document_text(texts.catalogue_path);
     } catch (const std::runtime_error& failure) {
       texts.catalogue_path.clear();
-      diagnostics.add(catalogue->place,
-                      fmt::format("the catalogue cannot be read: {}", failure.what()));
+      diagnostics.add_error(catalogue->span,
+                            fmt::format("the catalogue cannot be read: {}", failure.what()));
     }
   }
   if (!diagnostics.empty()) {
-    refused.texts = std::move(texts);
-    refused.source = std::move(source);
-    refused.diagnostics = diagnostics.sorted();
-    return refused;
+    failed.texts = std::move(texts);
+    failed.source = std::move(source);
+    failed.diagnostics = diagnostics.sorted();
+    return failed;
   }
   return load_study(std::move(texts));
 }
 
-LoadedStudy load_study(StudyTexts texts, std::optional<Loaded> base) {
+LoadedStudy load_study(StudyTexts texts, std::optional<LoadResult> base) {
   LoadedStudy loaded;
   loaded.texts = std::move(texts);
-  loaded.source = Source(loaded.texts.path, loaded.texts.text);
+  loaded.source = SourceText(loaded.texts.path, loaded.texts.text);
   if (!loaded.texts.catalogue_path.empty()) {
     loaded.catalogue.emplace(loaded.texts.catalogue_path, loaded.texts.catalogue_text);
   }
   Diagnostics diagnostics;
-  const Node root = read_document(loaded.source, diagnostics);
-  if (root.kind != Node::Kind::map) {
+  const YamlValue root = parse_yaml(loaded.source, diagnostics);
+  if (root.kind != YamlValue::Kind::map) {
     if (diagnostics.empty()) {
-      diagnostics.add(root.place,
-                      root.kind == Node::Kind::null
-                          ? "the file is empty; expected a study"
-                          : fmt::format("the file is {}; expected a study", root.described()),
-                      "begin with 'nines-study: 1' and see `nines schema --study`");
+      diagnostics.add_error(root.span,
+                            root.kind == YamlValue::Kind::null
+                                ? "the file is empty; expected a study"
+                                : fmt::format("the file is {}; expected a study", root.describe()),
+                            "begin with 'nines-study: 1' and see `nines schema --study`");
     }
     loaded.diagnostics = diagnostics.sorted();
     return loaded;
@@ -128,19 +129,20 @@ LoadedStudy load_study(StudyTexts texts, std::optional<Loaded> base) {
   }
   loaded.study = read_study(loaded, root, diagnostics);
   if (loaded.base && !loaded.base->topology &&
-      !(loaded.study && find_design_that_works(*loaded.study, *loaded.base))) {
-    const Node* topology = top_key(root, "topology");
-    diagnostics.add(topology != nullptr ? topology->place : root.place, "the topology has errors");
+      !(loaded.study && substitute_valid_design(*loaded.study, *loaded.base))) {
+    const YamlValue* topology = find_top_level_scalar(root, "topology");
+    diagnostics.add_error(topology != nullptr ? topology->span : root.span,
+                          "the topology has errors");
   }
   loaded.diagnostics = diagnostics.sorted();
   if (!loaded.diagnostics.empty()) loaded.study.reset();
   return loaded;
 }
 
-std::string render(const LoadedStudy& loaded) {
-  std::string out = render(loaded.diagnostics, loaded.source);
-  if (loaded.catalogue) out += render(loaded.catalogue_diagnostics, *loaded.catalogue);
-  if (loaded.base) out += render(loaded.base->diagnostics, loaded.base->source);
+std::string format_study_errors(const LoadedStudy& loaded) {
+  std::string out = format_diagnostics(loaded.diagnostics, loaded.source);
+  if (loaded.catalogue) out += format_diagnostics(loaded.catalogue_diagnostics, *loaded.catalogue);
+  if (loaded.base) out += format_diagnostics(loaded.base->errors, loaded.base->source);
   return out;
 }
 

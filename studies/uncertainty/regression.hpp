@@ -1,4 +1,4 @@
-// Which of many variables explain a result.
+// Regression: finds the few variables that best explain a response.
 #pragma once
 
 #include <cstddef>
@@ -6,10 +6,11 @@
 
 namespace nines {
 
-/// Forward selection by least squares (Draper and Smith, "Applied Regression Analysis", 1998,
-/// chapter 15): the column that explains most of what is left of `result`, again and again, while
-/// its coefficient is three standard errors from 0 and it explains a twentieth of the variance.
-std::vector<std::size_t> best_predictors(std::vector<std::vector<double>> columns,
-                                         std::vector<double> result, std::size_t most);
+/// Returns column indices by forward selection (Draper and Smith, "Applied Regression Analysis",
+/// 1998, chapter 15). Repeatedly adds the column that explains most of the residual, as long as its
+/// coefficient is at least 3 standard errors from 0 and it explains over 5 % of the total variance.
+std::vector<std::size_t> select_predictors(std::vector<std::vector<double>> columns,
+                                           std::vector<double> response,
+                                           std::size_t max_predictors);
 
 }  // namespace nines

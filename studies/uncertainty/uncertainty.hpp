@@ -1,4 +1,5 @@
-// Input doubt: how far the answer may be off because its inputs are.
+// Propagates the uncertainty ranges of the inputs to the results. Start here; the other files of
+// this folder rerun a topology with changed inputs, and rank the inputs by regression.
 #pragma once
 
 #include <functional>
@@ -8,59 +9,57 @@
 
 #include "studies/estimate/campaign.hpp"
 #include "topologies/loading/load.hpp"
-#include "topologies/loading/trimmed.hpp"
+#include "topologies/loading/trim.hpp"
 
 namespace nines {
 
-/// Of one measure: what comes from chance within the runs, and what from not knowing the inputs.
-struct DoubtSpread {
+/// Splits the variation of one measure into simulation noise and input uncertainty.
+struct MeasureUncertainty {
   double mean = 0.0;
-  double mean_error = 0.0;     ///< standard error of that mean, of chance and of the draws
-  double simulation_sd = 0.0;  ///< within one draw
-  double input_sd = 0.0;       ///< of the true value, over the inputs
-  double p05 = 0.0, p50 = 0.0, p95 = 0.0;  ///< of the true value, over the inputs
+  double standard_error = 0.0;  ///< of `mean`, from both sources
+  double simulation_sd = 0.0;   ///< standard deviation from simulation noise in one sample
+  double input_sd = 0.0;        ///< standard deviation of the true value over the input ranges
+  double p05 = 0.0, p50 = 0.0, p95 = 0.0;  ///< quantiles of the true value over the input ranges
 };
 
-struct ServiceDoubt {
+struct ServiceUncertainty {
   std::string service;
-  DoubtSpread unavailability;
-  DoubtSpread outages_per_year;
-  /// Up to three inputs that make most of the spread of the downtime, the weightiest first: by the
-  /// beginning of their places.
-  std::vector<std::uint32_t> matter_most = {};
+  MeasureUncertainty unavailability;
+  MeasureUncertainty outages_per_year;
+  /// Source offsets of up to three inputs that explain most of the downtime variance, best first.
+  std::vector<std::uint32_t> dominant_inputs = {};
 };
 
-struct InputDoubt {
-  std::size_t samples = 0;
-  std::uint64_t runs_each = 0;
-  std::vector<ServiceDoubt> services;  ///< whole ones
-  std::vector<double> objectives_met =
-      {};  ///< by objective of a result: share of the runs of all draws
+struct InputUncertainty {
+  std::size_t sample_count = 0;
+  std::uint64_t runs_per_sample = 0;
+  std::vector<ServiceUncertainty> services;  ///< top-level services only
+  /// Probability of meeting each of `Estimates::objectives`, averaged over all samples.
+  std::vector<double> objective_probabilities = {};
 };
 
-/// Draws all doubtful inputs so many times, each from a triangular law on the logarithms (of
-/// shares, on those of the odds) with its value at the top and its range for bounds, and simulates
-/// each draw with luck of its own. The draws are a Latin hypercube (McKay, Beckman, Conover,
-/// Technometrics 21, 1979). The two variances are told apart by those between and within draws
-/// (Sun, Apley, Staum, "Efficient nested simulation for estimating the variance of a conditional
-/// expectation", Operations Research 59, 2011); quantiles are those of the draws, drawn together by
-/// the share that chance has in their spread. `runs` of the campaign are shared out among the
-/// draws, in whole blocks; each draw has its `branch_blocks`. Throws std::invalid_argument, with
-/// the draw, where an input within its range makes no valid topology. `trim`: what of each draw is
-/// simulated.
-InputDoubt run_with_doubt(const Loaded& loaded, const Campaign& campaign, std::size_t samples,
-                          const std::function<void(std::size_t sample)>& progress = {},
-                          const Trim& trim = {});
+/// Draws `samples` sets of inputs as a Latin hypercube (McKay, Beckman, Conover, Technometrics 21,
+/// 1979), and simulates each with its own seed after applying `trim`. An input is triangular over
+/// its range on a log scale (log-odds for fractions), with the mode at its nominal value.
+/// `campaign.runs` is divided among the samples in whole blocks; each gets all `branch_blocks`.
+///
+/// An analysis of variance separates input uncertainty from noise (Sun, Apley, Staum, "Efficient
+/// nested simulation for estimating the variance of a conditional expectation", Operations Research
+/// 59, 2011), and quantiles are shrunk towards the mean to remove the noise. Throws
+/// std::invalid_argument if no input has a range, or if a sample gives an invalid topology.
+InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign& campaign,
+                                       std::size_t samples,
+                                       const std::function<void(std::size_t sample)>& progress = {},
+                                       const TrimOptions& trim = {});
 
-/// The same for a result that is there, with some seconds of work. None: no input has a range of
-/// doubt, the draws would take long, one makes no valid topology, or they were interrupted.
-std::optional<InputDoubt> doubt_about(const Loaded& loaded, const Campaign& campaign,
-                                      const Outcome& outcome,
-                                      const std::function<void(double share)>& progress = {},
-                                      const Trim& trim = {});
+/// Runs `propagate_uncertainty` for an existing outcome, within a small CPU budget. Returns nullopt
+/// if no input has a range, it would take too long, a sample is invalid, or it is interrupted.
+std::optional<InputUncertainty> propagate_uncertainty_quickly(
+    const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
+    const std::function<void(double share)>& progress = {}, const TrimOptions& trim = {});
 
-/// The document with its doubtful inputs drawn: number `sample` of the `samples` draws of a seed.
-Loaded with_drawn_inputs(const Loaded& loaded, std::uint64_t seed, std::size_t sample,
-                         std::size_t samples);
+/// Reloads the topology with the inputs of sample number `sample` out of `samples`.
+LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std::size_t sample,
+                               std::size_t samples);
 
 }  // namespace nines

@@ -14,7 +14,7 @@ namespace nines {
 namespace {
 
 /// Returns the GNU build id among the notes of an ELF segment, in hexadecimal (elf(5), "Notes").
-std::string build_id_in(std::span<const unsigned char> notes) {
+std::string find_build_id_note(std::span<const unsigned char> notes) {
   const auto padded = [](std::size_t size) { return (size + 3) / 4 * 4; };
   for (ElfW(Nhdr) header{}; notes.size() >= sizeof header;) {
     std::memcpy(&header, notes.data(), sizeof header);
@@ -37,7 +37,7 @@ std::string read_build_id() {
       if (segment.p_type != PT_NOTE || !found.empty()) continue;
       // NOLINTNEXTLINE(performance-no-int-to-ptr): the loader gives addresses as integers.
       const auto* notes = reinterpret_cast<unsigned char*>(program->dlpi_addr + segment.p_vaddr);
-      found = build_id_in({notes, segment.p_memsz});
+      found = find_build_id_note({notes, segment.p_memsz});
     }
     return 1;  // stops after the first object, which is the program itself
   };

@@ -1,4 +1,4 @@
-// Prints docs/trust/three-answers.md: the library by simulation, Markov chain and structure.
+// Prints docs/trust/three-answers.md: the library's unavailabilities by three methods.
 #include <atomic>
 #include <chrono>
 #include <csignal>
@@ -16,12 +16,12 @@
 #include "studies/run/run_campaign.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/loading/load.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines {
 namespace {
 
-constexpr const char* kHead = R"(# Three answers
+constexpr const char* kPageHeader = R"(# Three answers
 
 The unavailability of the services of the library, with exponential times, by three methods that
 share little code. `nines_agreement > docs/trust/three-answers.md` writes this page, and the tests
@@ -37,71 +37,72 @@ check that the methods agree.
 |---|---|---|---|---|---|
 )";
 
-std::atomic<bool> late = false;  // the alarm has rung
+std::atomic<bool> timed_out = false;  // set by the SIGALRM handler
 
-struct Chain {
-  std::optional<Exact> exact;
-  std::string why_not;
+struct ChainResult {
+  std::optional<ExactSolution> exact;
+  std::string failure_reason;
 };
 
-Chain solved(const Topology& topology, const System& system) {
-  if (system.scripted) return {{}, "scripted faults"};
-  ExactQuestion question;
-  question.most_states = 300'000;
-  question.interrupted = &late;
-  late = false;
+ChainResult try_solve(const Topology& topology, const System& system) {
+  if (system.has_scripted_events) return {{}, "scripted faults"};
+  ExactRequest request;
+  request.max_states = 300'000;
+  request.interrupted = &timed_out;
+  timed_out = false;
   alarm(60);
-  for (const bool lump : {false, true}) {
-    if (lump) {
-      question.interchangeable = interchangeable(topology, system);
-      question.most_states = 5'000'000;
+  for (const bool use_lumping : {false, true}) {
+    if (use_lumping) {
+      request.interchangeable_sets = find_interchangeable(topology, system);
+      request.max_states = 5'000'000;
     }
     try {
-      return {solve(system, question), ""};
+      return {solve_exact(system, request), ""};
     } catch (const TooManyStates&) {
     } catch (const TooManyCombinations&) {
-    } catch (const NotMarkovian& refused) {
-      return {{}, refused.what()};
+    } catch (const NotMarkovian& error) {
+      return {{}, error.what()};
     } catch (const Interrupted&) {
       return {{}, "not solved within a minute"};
     }
-    if (lump) break;
+    if (use_lumping) break;
   }
   return {{}, "too many states"};
 }
 
-void add_rows(const std::string& name) {
-  const Loaded loaded = load_topology_file(library_path(name));
+void print_rows(const std::string& name) {
+  const LoadResult loaded = load_topology_file(library_path(name));
   const Topology& topology = *loaded.topology;
-  const auto system = compile(topology, Laws::memoryless);
+  const auto system = compile(topology, DistributionForm::memoryless);
   Campaign campaign;
   campaign.runs = 640;
   campaign.horizon_s = 50 * kYear_s;
   campaign.confidence = 0.999;
   const Estimates estimates = estimate(*system, campaign, run_campaign(*system, campaign));
-  const Chain chain = solved(topology, *system);
-  std::size_t whole = 0;
-  for (std::size_t s = 0; s < topology.services.size(); ++s, ++whole) {
-    while (system->services[whole].part_of) ++whole;
-    const Estimate& u = estimates.services[whole].unavailability;
+  const ChainResult chain = try_solve(topology, *system);
+  std::size_t system_index = 0;
+  for (std::size_t s = 0; s < topology.services.size(); ++s, ++system_index) {
+    while (system->services[system_index].parent) ++system_index;
+    const Estimate& u = estimates.services[system_index].unavailability;
     const std::string simulated =
-        estimates.services[whole].none_seen
+        estimates.services[system_index].no_downtime_seen
             ? fmt::format("below {:.3g}", u.high)
             : fmt::format("{:.4g} ({:.4g} … {:.4g})", u.value, u.low, u.high);
-    const Structure structure = structure_of(topology, s, {.order = 1});
+    const StructuralAnalysis structure = analyse_structure(topology, s, {.max_cut_order = 1});
     const std::string by_structure =
-        !structure.no_probability.empty() ? structure.no_probability.front()
-        : structure.exact()               ? fmt::format("{:.10g}", structure.unavailability_low)
-                            : fmt::format("{:.4g} … {:.4g}", structure.unavailability_low,
-                                          structure.unavailability_high);
+        !structure.no_probability_reasons.empty() ? structure.no_probability_reasons.front()
+        : structure.is_exact() ? fmt::format("{:.10g}", structure.unavailability_low)
+                               : fmt::format("{:.4g} … {:.4g}", structure.unavailability_low,
+                                             structure.unavailability_high);
     fmt::print("| {} | {} | {} | {} | {} | {} |\n", name, topology.services[s].name, simulated,
-               chain.exact ? fmt::format("{:.10g}", chain.exact->services[whole].unavailability)
-                           : chain.why_not,
+               chain.exact
+                   ? fmt::format("{:.10g}", chain.exact->services[system_index].unavailability)
+                   : chain.failure_reason,
                by_structure,
-               chain.exact ? fmt::format("{}{}", chain.exact->states,
-                                         chain.exact->lumped  ? " lumped"
-                                         : chain.exact->whole ? ""
-                                                              : " apart")
+               chain.exact ? fmt::format("{}{}", chain.exact->state_count,
+                                         chain.exact->is_lumped         ? " lumped"
+                                         : chain.exact->is_single_chain ? ""
+                                                                        : " apart")
                            : "");
     std::fflush(stdout);
   }
@@ -110,16 +111,16 @@ void add_rows(const std::string& name) {
 }  // namespace
 }  // namespace nines
 
-/// Of all, or of those that are named, without a head.
+/// Prints the whole page or, if topologies are named as arguments, only their rows.
 int main(int argc, char** argv) {
-  std::signal(SIGALRM, [](int) { nines::late = true; });
+  std::signal(SIGALRM, [](int) { nines::timed_out = true; });
   if (argc > 1) {
     for (const char* name : std::span(argv + 1, static_cast<std::size_t>(argc - 1))) {
-      nines::add_rows(name);
+      nines::print_rows(name);
     }
     return 0;
   }
-  fmt::print("{}", nines::kHead);
-  for (const std::string& name : nines::library_names()) nines::add_rows(name);
+  fmt::print("{}", nines::kPageHeader);
+  for (const std::string& name : nines::library_names()) nines::print_rows(name);
   return 0;
 }

@@ -1,5 +1,5 @@
-// Three answers that share as little as they can: simulation, the Markov chain of the same model,
-// and structure, straight from the topology.
+// Cross-checks three methods that share little code: simulation, the Markov chain of the same
+// model, and structural analysis of the topology.
 #include <algorithm>
 #include <cmath>
 
@@ -11,151 +11,158 @@
 #include "studies/exact/exact.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "tests/effort.hpp"
-#include "tests/models/generated_failover.hpp"
-#include "tests/models/generated_graphs.hpp"
-#include "tests/models/generated_topology.hpp"
+#include "tests/models/generated/failover_generator.hpp"
+#include "tests/models/generated/graph_generator.hpp"
+#include "tests/models/generated/topology_generator.hpp"
 #include "tests/support.hpp"
+#include "tests/test_size.hpp"
 #include "topologies/compiling/symmetry.hpp"
-#include "topologies/structure/structure.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::test::agreement_test {
 namespace {
 
 constexpr double kConfidence = 0.999;
 
-/// Whether intervals hold exact values as often as they promise, and how far estimates are off on
-/// average, in standard errors.
-class Score {
+/// Counts how often confidence intervals miss the exact value, and tracks the mean error of the
+/// estimates in standard errors.
+class CoverageTally {
  public:
-  void hold(const Estimate& e, double exact, const std::string& what) {
+  void record(const Estimate& e, double exact, const std::string& label) {
     if (!(e.high > e.low)) {
-      EXPECT_NEAR(e.value, exact, 1e-9 * std::abs(exact) + 1e-300) << what;
+      EXPECT_NEAR(e.value, exact, 1e-9 * std::abs(exact) + 1e-300) << label;
       return;
     }
-    ++held_;
+    ++interval_count_;
     if (exact < e.low || exact > e.high) {
-      missed_.push_back(
-          fmt::format("{}: {:.6g} … {:.6g}, exact {:.6g}", what, e.low, e.high, exact));
+      misses_.push_back(
+          fmt::format("{}: {:.6g} … {:.6g}, exact {:.6g}", label, e.low, e.high, exact));
     }
-    constexpr double kQuantile = 3.2905;  // of the normal law at 99.9 %
-    sum_ += (e.value - exact) / ((e.high - e.low) / (2.0 * kQuantile));
+    constexpr double kQuantile = 3.2905;  // two-sided 99.9 % quantile of the standard normal
+    z_score_sum_ += (e.value - exact) / ((e.high - e.low) / (2.0 * kQuantile));
   }
-  /// One in a thousand is missed; so many more that it would happen once in 10,000 times.
-  void judge(const std::string& of) const {
-    const double expected = (1.0 - kConfidence) * held_;
-    const double most = expected + 4.0 * std::sqrt(expected) + 2.0;
-    const double mean = sum_ / std::max(held_, 1);
-    fmt::print("{}: {} intervals of 99.9 %, {} missed ({:.1f} expected), mean error {:+.3f}\n", of,
-               held_, missed_.size(), expected, mean);
-    EXPECT_LE(static_cast<double>(missed_.size()), most)
-        << fmt::format("{}", fmt::join(missed_, "\n"));
-    EXPECT_LT(std::abs(mean), 5.0 / std::sqrt(std::max(held_, 1))) << of;
+  /// Expects one miss in 1,000. A correct estimator exceeds the bound about once in 10,000 tests.
+  void expect_coverage(const std::string& label) const {
+    const double expected = (1.0 - kConfidence) * interval_count_;
+    const double max_misses = expected + 4.0 * std::sqrt(expected) + 2.0;
+    const double mean = z_score_sum_ / std::max(interval_count_, 1);
+    fmt::print("{}: {} intervals of 99.9 %, {} missed ({:.1f} expected), mean error {:+.3f}\n",
+               label, interval_count_, misses_.size(), expected, mean);
+    EXPECT_LE(static_cast<double>(misses_.size()), max_misses)
+        << fmt::format("{}", fmt::join(misses_, "\n"));
+    EXPECT_LT(std::abs(mean), 5.0 / std::sqrt(std::max(interval_count_, 1))) << label;
   }
-  int held() const { return held_; }
+  int interval_count() const { return interval_count_; }
 
  private:
-  int held_ = 0;
-  double sum_ = 0.0;
-  std::vector<std::string> missed_;
+  int interval_count_ = 0;
+  double z_score_sum_ = 0.0;
+  std::vector<std::string> misses_;
 };
 
-void hold_all(Score& score, const System& system, const Exact& exact, const Campaign& campaign,
-              const std::string& of) {
-  const Outcome outcome = run_campaign(system, campaign);
+void record_steady_state(CoverageTally& tally, const System& system, const ExactSolution& exact,
+                         const Campaign& campaign, const std::string& label) {
+  const CampaignOutcome outcome = run_campaign(system, campaign);
   const Estimates estimates = estimate(system, campaign, outcome);
   for (std::size_t s = 0; s < exact.services.size(); ++s) {
-    const ExactService& theirs = exact.services[s];
-    const ServiceEstimates& ours = estimates.services[s];
-    const std::string name = of + " " + theirs.name;
-    if (ours.none_seen) continue;  // a bound, not an interval
-    // What says the same as another figure would count each miss twice.
-    const auto alike = [](double a, double b) { return std::abs(a - b) <= 1e-6 * b; };
-    if (theirs.part_of &&
-        alike(theirs.unavailability, exact.services[*theirs.part_of].unavailability)) {
+    const ExactService& expected = exact.services[s];
+    const ServiceEstimates& simulated = estimates.services[s];
+    const std::string name = label + " " + expected.name;
+    if (simulated.no_downtime_seen) continue;  // the estimate is only an upper bound
+    // Skip a metric that duplicates another one, because each miss would count twice.
+    const auto nearly_equal = [](double a, double b) { return std::abs(a - b) <= 1e-6 * b; };
+    if (expected.parent_service &&
+        nearly_equal(expected.unavailability,
+                     exact.services[*expected.parent_service].unavailability)) {
       continue;
     }
-    score.hold(ours.unavailability, theirs.unavailability, name + " unavailability");
-    score.hold(ours.outages_per_year, theirs.outages_per_s * kYear_s, name + " outages");
-    const bool only_when_down =
-        ours.request_availability &&
-        alike(1.0 - ours.request_availability->value, ours.unavailability.value);
-    if (theirs.load && !only_when_down && ours.failed_requests_per_year &&
-        ours.failed_requests_per_year->value > 0) {
-      score.hold(*ours.failed_requests_per_year, theirs.load->failed_per_s * kYear_s,
-                 name + " failed requests");
+    tally.record(simulated.unavailability, expected.unavailability, name + " unavailability");
+    tally.record(simulated.outages_per_year, expected.outages_per_s * kYear_s, name + " outages");
+    const bool fails_only_when_down =
+        simulated.request_availability &&
+        nearly_equal(1.0 - simulated.request_availability->value, simulated.unavailability.value);
+    if (expected.load && !fails_only_when_down && simulated.failed_requests_per_year &&
+        simulated.failed_requests_per_year->value > 0) {
+      tally.record(*simulated.failed_requests_per_year,
+                   expected.load->failed_requests_per_s * kYear_s, name + " failed requests");
     }
-    if (theirs.lost_sessions_per_s && ours.lost_sessions_per_year->value > 0) {
-      score.hold(*ours.lost_sessions_per_year, *theirs.lost_sessions_per_s * kYear_s,
-                 name + " lost sessions");
+    if (expected.lost_sessions_per_s && simulated.lost_sessions_per_year->value > 0) {
+      tally.record(*simulated.lost_sessions_per_year, *expected.lost_sessions_per_s * kYear_s,
+                   name + " lost sessions");
     }
   }
-  for (const ExactGroup& theirs : exact.groups) {
-    for (const GroupEstimates& ours : estimates.groups) {
-      if (ours.name != theirs.name || !ours.takes_over) continue;
-      if (ours.failovers_per_year.value > 0) {
-        score.hold(ours.failovers_per_year, theirs.begun_per_s * kYear_s,
-                   of + " failovers of " + theirs.name);
+  for (const ExactGroup& expected : exact.groups) {
+    for (const GroupEstimates& simulated : estimates.groups) {
+      if (simulated.name != expected.name || !simulated.has_failover) continue;
+      if (simulated.failovers_per_year.value > 0) {
+        tally.record(simulated.failovers_per_year, expected.failovers_per_s * kYear_s,
+                     label + " failovers of " + expected.name);
       }
-      if (ours.split_brain_per_year_s.value > 0) {
-        score.hold(ours.split_brain_per_year_s, theirs.split * kYear_s,
-                   of + " split brain of " + theirs.name);
+      if (simulated.split_brain_per_year_s.value > 0) {
+        tally.record(simulated.split_brain_per_year_s, expected.split_brain_fraction * kYear_s,
+                     label + " split brain of " + expected.name);
       }
-      if (theirs.lost_writes_per_s && ours.losses->lost_writes_per_year.value > 0) {
-        score.hold(ours.losses->lost_writes_per_year, *theirs.lost_writes_per_s * kYear_s,
-                   of + " lost writes of " + theirs.name);
+      if (expected.lost_writes_per_s && simulated.losses->lost_writes_per_year.value > 0) {
+        tally.record(simulated.losses->lost_writes_per_year, *expected.lost_writes_per_s * kYear_s,
+                     label + " lost writes of " + expected.name);
       }
     }
   }
 }
 
-/// What a run has been by its end, and whether services are up at some times.
-void hold_from_the_start(Score& score, const System& system, const Exact& exact,
-                         const Campaign& campaign, const std::string& of) {
+/// Records the metrics over a finite horizon, and the point availability at each sample time.
+void record_transient(CoverageTally& tally, const System& system, const ExactSolution& exact,
+                      const Campaign& campaign, const std::string& label) {
   const Estimates estimates = estimate(system, campaign, run_campaign(system, campaign));
   for (std::size_t s = 0; s < exact.services.size(); ++s) {
-    const ExactService& theirs = exact.services[s];
-    const ServiceEstimates& ours = estimates.services[s];
-    if (ours.none_seen || ours.part_of || !theirs.horizon) continue;
-    const std::string name = of + " " + theirs.name;
-    score.hold(ours.unavailability, theirs.horizon->unavailability, name + " unavailability");
-    score.hold(ours.outages_per_year, theirs.horizon->outages * kYear_s / campaign.horizon_s,
-               name + " outages");
-    score.hold(ours.no_outage, theirs.horizon->no_outage, name + " runs without an outage");
-    for (std::size_t i = 0; i < theirs.unavailable_at.size(); ++i) {
-      score.hold(ours.available_at[i].second, 1.0 - theirs.unavailable_at[i],
-                 fmt::format("{} at {} s", name, ours.available_at[i].first));
+    const ExactService& expected = exact.services[s];
+    const ServiceEstimates& simulated = estimates.services[s];
+    if (simulated.no_downtime_seen || simulated.parent || !expected.horizon) continue;
+    const std::string name = label + " " + expected.name;
+    tally.record(simulated.unavailability, expected.horizon->unavailability,
+                 name + " unavailability");
+    tally.record(simulated.outages_per_year,
+                 expected.horizon->expected_outages * kYear_s / campaign.horizon_s,
+                 name + " outages");
+    tally.record(simulated.no_outage_probability, expected.horizon->no_outage_probability,
+                 name + " runs without an outage");
+    for (std::size_t i = 0; i < expected.point_unavailability.size(); ++i) {
+      tally.record(simulated.point_availability[i].second, 1.0 - expected.point_unavailability[i],
+                   fmt::format("{} at {} s", name, simulated.point_availability[i].first));
     }
   }
 }
 
-/// Small topologies of every policy, with any mechanism that the chain knows, from their start on:
-/// some come near their long run only after years.
-TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
-  const int kTopologies = effort(12, 500);
+/// Compares transient results of small topologies of every policy, because some of them take years
+/// to approach their steady state.
+TEST(Agreement, SimulationMatchesMarkovChainForAllMechanisms) {
+  const int kTopologies = quick_or_long(12, 500);
   constexpr double kHorizon_s = 200 * kHour_s;
-  Score score;
+  CoverageTally tally;
   int solved = 0;
   std::uint64_t seed = 0;
   for (; solved < kTopologies; ++seed) {
-    const GeneratedTopology draft(seed, all_policies()[seed % all_policies().size()], 8);
-    SCOPED_TRACE(fmt::format("seed {}\n{}", seed, draft.text()));
-    const auto system = compile(draft.topology(), Laws::memoryless);
-    // The cost of a solution from the start on is the number of steps of the shortest time.
-    const auto takes_long = [](const LawPtr& law) {
-      return law->goes_by_the_clock() || (law->mean() > 0 && law->mean() < 30.0);
+    const GeneratedTopology generated(seed, all_policies()[seed % all_policies().size()], 8);
+    SCOPED_TRACE(fmt::format("seed {}\n{}", seed, generated.text()));
+    const auto system = compile(generated.topology(), DistributionForm::memoryless);
+    // The cost of a transient solution grows with the horizon divided by the shortest mean time.
+    const auto is_costly = [](const DistributionPtr& distribution) {
+      return distribution->follows_calendar() ||
+             (distribution->mean() > 0 && distribution->mean() < 30.0);
     };
-    const std::vector<LawPtr>& laws = system->model->laws;
-    if (system->scripted || std::any_of(laws.begin(), laws.end(), takes_long)) continue;
-    ExactQuestion question;
-    question.most_states = question.most_states_of_whole = 1'500;
-    question.horizon_s = kHorizon_s;
-    question.at_s = {0.01 * kHorizon_s, 0.9 * kHorizon_s};
-    std::optional<Exact> exact;
+    const std::vector<DistributionPtr>& distributions = system->model->distributions;
+    if (system->has_scripted_events ||
+        std::any_of(distributions.begin(), distributions.end(), is_costly))
+      continue;
+    ExactRequest request;
+    request.max_states = request.max_single_chain_states = 1'500;
+    request.horizon_s = kHorizon_s;
+    request.time_points_s = {0.01 * kHorizon_s, 0.9 * kHorizon_s};
+    std::optional<ExactSolution> exact;
     try {
-      exact = solve(*system, question);
+      exact = solve_exact(*system, request);
     } catch (const std::exception&) {
-      continue;  // too many states, or something that comes once
+      continue;  // too many states, or a one-off event
     }
     ++solved;
     Campaign campaign;
@@ -163,29 +170,29 @@ TEST(Agreement, OfSimulationAndChainOnAllMechanisms) {
     campaign.runs = 2'560;
     campaign.horizon_s = kHorizon_s;
     campaign.confidence = kConfidence;
-    campaign.questions.at_s = question.at_s;
-    hold_from_the_start(score, *system, *exact, campaign, fmt::format("seed {}", seed));
+    campaign.measure_options.sample_times_s = request.time_points_s;
+    record_transient(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
   }
-  score.judge(fmt::format("{} topologies of {} with all mechanisms", solved, seed));
-  EXPECT_GT(score.held(), 3 * kTopologies);
+  tally.expect_coverage(fmt::format("{} topologies of {} with all mechanisms", solved, seed));
+  EXPECT_GT(tally.interval_count(), 3 * kTopologies);
 }
 
-TEST(Agreement, OfSimulationAndChainOnGeneratedTopologies) {
-  const int kTopologies = effort(12, 500);
-  Score score;
+TEST(Agreement, SimulationMatchesMarkovChainOnGeneratedTopologies) {
+  const int kTopologies = quick_or_long(12, 500);
+  CoverageTally tally;
   int solved = 0;
   int too_large = 0;
   std::uint64_t seed = 1;
   for (; solved < kTopologies; ++seed) {
     const std::string text = FailoverTopology(seed, 3, 2).text(true);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
-    const auto system = compile(topology_of(text), Laws::memoryless);
-    ExactQuestion question;
-    question.most_states = 12'000;
-    question.most_states_of_whole = 12'000;
-    std::optional<Exact> exact;
+    const auto system = compile(topology_from_yaml(text), DistributionForm::memoryless);
+    ExactRequest request;
+    request.max_states = 12'000;
+    request.max_single_chain_states = 12'000;
+    std::optional<ExactSolution> exact;
     try {
-      exact = solve(*system, question);
+      exact = solve_exact(*system, request);
     } catch (const TooManyStates&) {
       ++too_large;
       continue;
@@ -194,85 +201,86 @@ TEST(Agreement, OfSimulationAndChainOnGeneratedTopologies) {
     Campaign campaign;
     campaign.seed = seed;
     campaign.runs = 64;
-    campaign.horizon_s = 8'000 * kHour_s;  // failures come every 100 h: the start is forgotten
+    campaign.horizon_s = 8'000 * kHour_s;  // long against the MTTF of 100 h
     campaign.confidence = kConfidence;
-    hold_all(score, *system, *exact, campaign, fmt::format("seed {}", seed));
+    record_steady_state(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
   }
-  score.judge(
+  tally.expect_coverage(
       fmt::format("{} topologies of seeds 1 to {}, {} too large", solved, seed - 1, too_large));
-  EXPECT_GT(score.held(), 3 * kTopologies);
+  EXPECT_GT(tally.interval_count(), 3 * kTopologies);
 }
 
-/// Every other topology in everyday runs: the recorded figures hold both answers for all of them.
-TEST(Agreement, OfSimulationAndChainOnTheLibrary) {
-  Score score;
+/// Quick mode checks every fourth topology; the recorded results cover both methods for all.
+TEST(Agreement, SimulationMatchesMarkovChainOnTheLibrary) {
+  CoverageTally tally;
   int solved = 0;
   std::vector<std::string> not_solved;
   const std::vector<std::string> names = library_names();
-  for (std::size_t i = 0; i < names.size(); i += effort<std::size_t>(4, 1)) {
+  for (std::size_t i = 0; i < names.size(); i += quick_or_long<std::size_t>(4, 1)) {
     const std::string& name = names[i];
-    const Loaded loaded = load_topology_file(library_path(name));
+    const LoadResult loaded = load_topology_file(library_path(name));
     ASSERT_TRUE(loaded.topology);
     if (!loaded.topology->faults.empty()) {
       not_solved.push_back(name + " (scripted)");
       continue;
     }
-    const auto system = compile(*loaded.topology, Laws::memoryless);
-    ExactQuestion question;
-    // One more has 942,432 lumped states; what has more than that takes too long to find out.
-    const std::size_t most = name == "kubernetes-one-control-node" ? 1'000'000 : 300'000;
-    question.most_states = effort<std::size_t>(20'000, most);
-    question.interchangeable = interchangeable(*loaded.topology, *system);
+    const auto system = compile(*loaded.topology, DistributionForm::memoryless);
+    ExactRequest request;
+    // This topology has 942,432 lumped states. Raising the limit for all would take too long.
+    const std::size_t state_limit = name == "kubernetes-one-control-node" ? 1'000'000 : 300'000;
+    request.max_states = quick_or_long<std::size_t>(20'000, state_limit);
+    request.interchangeable_sets = find_interchangeable(*loaded.topology, *system);
     try {
-      const Exact exact = solve(*system, question);
+      const ExactSolution exact = solve_exact(*system, request);
       ++solved;
       Campaign campaign;
-      campaign.runs = effort<std::uint64_t>(320, 640);
-      campaign.horizon_s = effort(25, 50) * kYear_s;
+      campaign.runs = quick_or_long<std::uint64_t>(320, 640);
+      campaign.horizon_s = quick_or_long(25, 50) * kYear_s;
       campaign.confidence = kConfidence;
-      hold_all(score, *system, exact, campaign, name);
+      record_steady_state(tally, *system, exact, campaign, name);
     } catch (const TooManyStates&) {
       not_solved.push_back(name + " (too many states)");
     } catch (const TooManyCombinations&) {
       not_solved.push_back(name + " (too many combinations)");
-    } catch (const NotMarkovian& refused) {
-      // Of what is memoryless only a finite bandwidth is refused.
-      EXPECT_NE(std::string(refused.what()).find("hangs on a level"), std::string::npos);
-      not_solved.push_back(fmt::format("{} ({})", name, refused.what()));
+    } catch (const NotMarkovian& error) {
+      // With exponential times, the solver may reject only a finite bandwidth.
+      EXPECT_NE(std::string(error.what()).find("hangs on a level"), std::string::npos);
+      not_solved.push_back(fmt::format("{} ({})", name, error.what()));
     }
   }
-  score.judge(fmt::format("{} topologies of the library; not solved: {}", solved,
-                          fmt::join(not_solved, ", ")));
-  EXPECT_GE(solved, effort(9, 33));
+  tally.expect_coverage(fmt::format("{} topologies of the library; not solved: {}", solved,
+                                    fmt::join(not_solved, ", ")));
+  EXPECT_GE(solved, quick_or_long(9, 33));
 }
 
-TEST(Agreement, OfStructureAndChainOnGeneratedGraphs) {
-  const int kGraphs = effort(80, 500);
+TEST(Agreement, StructureMatchesMarkovChainOnGeneratedGraphs) {
+  const int kGraphs = quick_or_long(80, 500);
   int compared = 0;
   std::uint64_t seed = 1;
-  double down = 0.0;
+  double total_unavailability = 0.0;
   for (; compared < kGraphs; ++seed) {
-    const std::string text = yaml_of(generate(seed));
-    const Loaded loaded = load_topology("generated.yaml", text, "");
+    const std::string text = graph_yaml(generate_graph(seed));
+    const LoadResult loaded = load_topology("generated.yaml", text, "");
     if (!loaded.topology) continue;
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
     const auto system = compile(*loaded.topology);
-    const Exact exact = solve(*system, {});
-    const Structure structure = structure_of(*loaded.topology, 0, {});
-    ASSERT_TRUE(structure.no_probability.empty()) << structure.no_probability.front();
-    ASSERT_TRUE(structure.exact());
+    const ExactSolution exact = solve_exact(*system, {});
+    const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
+    ASSERT_TRUE(structure.no_probability_reasons.empty())
+        << structure.no_probability_reasons.front();
+    ASSERT_TRUE(structure.is_exact());
     const double u = exact.services[0].unavailability;
     ASSERT_NEAR(structure.unavailability_low, u, 1e-10 * u);
     const double outages = exact.services[0].outages_per_s;
     ASSERT_NEAR(*structure.outages_per_s, outages, 1e-10 * outages);
-    down += u;
+    total_unavailability += u;
     ++compared;
   }
   fmt::print("{} graphs of seeds 1 to {}, unavailable {:.2g} on average\n", compared, seed - 1,
-             down / compared);
+             total_unavailability / compared);
 }
 
-TEST(Agreement, OfStructureAndChainOnWhatGroupsNeed) {
+TEST(Agreement, StructureMatchesMarkovChainWithGroupDependencies) {
   const std::string network =
       "nines: 1\n"
       "domains: {power: {failures: {cut: {mttf: 1000h, mttr: 10h}}}}\n"
@@ -306,34 +314,35 @@ TEST(Agreement, OfStructureAndChainOnWhatGroupsNeed) {
       }
       if (text.find("isp") != std::string::npos && base == unlinked) continue;
       SCOPED_TRACE(text);
-      const Topology topology = topology_of(text);
-      const double u = solve(*compile(topology), {}).services[0].unavailability;
-      const Structure structure = structure_of(topology, 0, {});
-      ASSERT_TRUE(structure.exact());
+      const Topology topology = topology_from_yaml(text);
+      const double u = solve_exact(*compile(topology), {}).services[0].unavailability;
+      const StructuralAnalysis structure = analyse_structure(topology, 0, {});
+      ASSERT_TRUE(structure.is_exact());
       EXPECT_NEAR(structure.unavailability_low, u, 1e-10 * u);
     }
   }
 }
 
-TEST(Agreement, OfStructureAndChainOnTheLibrary) {
+TEST(Agreement, StructureMatchesMarkovChainOnTheLibrary) {
   std::vector<std::string> compared;
   for (const std::string& name : library_names()) {
-    const Loaded loaded = load_topology_file(library_path(name));
-    const auto system = compile(*loaded.topology, Laws::memoryless);
-    std::size_t whole = 0;
-    for (std::size_t s = 0; s < loaded.topology->services.size(); ++s, ++whole) {
-      while (system->services[whole].part_of) ++whole;
-      const Structure structure = structure_of(*loaded.topology, s, {.order = 1});
-      if (!structure.no_probability.empty()) continue;
-      ExactQuestion question;
-      question.most_states = effort<std::size_t>(20'000, 300'000);
-      std::optional<Exact> exact;
+    const LoadResult loaded = load_topology_file(library_path(name));
+    const auto system = compile(*loaded.topology, DistributionForm::memoryless);
+    std::size_t system_index = 0;
+    for (std::size_t s = 0; s < loaded.topology->services.size(); ++s, ++system_index) {
+      while (system->services[system_index].parent) ++system_index;
+      const StructuralAnalysis structure =
+          analyse_structure(*loaded.topology, s, {.max_cut_order = 1});
+      if (!structure.no_probability_reasons.empty()) continue;
+      ExactRequest request;
+      request.max_states = quick_or_long<std::size_t>(20'000, 300'000);
+      std::optional<ExactSolution> exact;
       try {
-        exact = solve(*system, question);
+        exact = solve_exact(*system, request);
       } catch (const std::runtime_error&) {
         continue;
       }
-      const double u = exact->services[whole].unavailability;
+      const double u = exact->services[system_index].unavailability;
       EXPECT_NEAR(structure.unavailability_low, u, 1e-10 * u) << name;
       compared.push_back(name);
     }
@@ -342,85 +351,91 @@ TEST(Agreement, OfStructureAndChainOnTheLibrary) {
   EXPECT_GE(compared.size(), 3U);
 }
 
-/// Everything but blame by name.
-void expect_same(const Exact& ours, const Exact& theirs) {
-  const auto near = [](double a, double b, const char* what) {
-    EXPECT_NEAR(a, b, 1e-9 * std::abs(b)) << what;
+/// Expects equal metrics, except for the attribution of downtime to named components.
+void expect_same(const ExactSolution& actual, const ExactSolution& expected) {
+  const auto expect_near = [](double a, double b, const char* label) {
+    EXPECT_NEAR(a, b, 1e-9 * std::abs(b)) << label;
   };
-  for (std::size_t s = 0; s < theirs.services.size(); ++s) {
-    const ExactService& a = ours.services[s];
-    const ExactService& b = theirs.services[s];
-    near(a.unavailability, b.unavailability, "unavailability");
-    near(a.outages_per_s, b.outages_per_s, "outages");
-    if (b.first_outage_s && a.first_outage_s) near(*a.first_outage_s, *b.first_outage_s, "first");
+  for (std::size_t s = 0; s < expected.services.size(); ++s) {
+    const ExactService& a = actual.services[s];
+    const ExactService& b = expected.services[s];
+    expect_near(a.unavailability, b.unavailability, "unavailability");
+    expect_near(a.outages_per_s, b.outages_per_s, "outages");
+    if (b.mean_time_to_outage_s && a.mean_time_to_outage_s)
+      expect_near(*a.mean_time_to_outage_s, *b.mean_time_to_outage_s, "first");
     if (b.load) {
-      near(a.load->failed_per_s, b.load->failed_per_s, "failed");
-      near(a.load->degraded, b.load->degraded, "degraded");
+      expect_near(a.load->failed_requests_per_s, b.load->failed_requests_per_s, "failed");
+      expect_near(a.load->degraded_fraction, b.load->degraded_fraction, "degraded");
     }
     if (b.lost_sessions_per_s) {
-      near(*a.lost_sessions_per_s, *b.lost_sessions_per_s, "lost sessions");
+      expect_near(*a.lost_sessions_per_s, *b.lost_sessions_per_s, "lost sessions");
     }
   }
-  for (std::size_t g = 0; g < theirs.groups.size(); ++g) {
-    near(ours.groups[g].begun_per_s, theirs.groups[g].begun_per_s, "failovers");
-    near(ours.groups[g].failed_per_s, theirs.groups[g].failed_per_s, "failed failovers");
+  for (std::size_t g = 0; g < expected.groups.size(); ++g) {
+    expect_near(actual.groups[g].failovers_per_s, expected.groups[g].failovers_per_s, "failovers");
+    expect_near(actual.groups[g].failed_failovers_per_s, expected.groups[g].failed_failovers_per_s,
+                "failed failovers");
   }
 }
 
-TEST(Agreement, OfModulesAndTheWhole) {
+TEST(Agreement, IndependentModulesMatchTheSingleChain) {
   for (const char* name : {"web-shop", "capacity-n-plus-1", "three-of-everything", "spof-moved",
                            "raid-1", "raid-5", "dns-two-sites", "two-and-two"}) {
     SCOPED_TRACE(name);
-    const Loaded loaded = load_topology_file(library_path(name));
-    const auto system = compile(*loaded.topology, Laws::memoryless);
-    ExactQuestion question;
-    question.most_states = 30'000;
-    question.most_states_of_whole = 1;
-    question.at_s = {10 * kHour_s};
-    const Exact modules = solve(*system, question);
-    question.most_states_of_whole = 30'000;
-    const Exact whole = solve(*system, question);
-    EXPECT_FALSE(modules.whole);
-    EXPECT_TRUE(whole.whole);
-    expect_same(modules, whole);
-    for (std::size_t s = 0; s < whole.services.size(); ++s) {
+    const LoadResult loaded = load_topology_file(library_path(name));
+    const auto system = compile(*loaded.topology, DistributionForm::memoryless);
+    ExactRequest request;
+    request.max_states = 30'000;
+    request.max_single_chain_states = 1;
+    request.time_points_s = {10 * kHour_s};
+    const ExactSolution modules = solve_exact(*system, request);
+    request.max_single_chain_states = 30'000;
+    const ExactSolution single_chain = solve_exact(*system, request);
+    EXPECT_FALSE(modules.is_single_chain);
+    EXPECT_TRUE(single_chain.is_single_chain);
+    expect_same(modules, single_chain);
+    for (std::size_t s = 0; s < single_chain.services.size(); ++s) {
       const ExactService& x = modules.services[s];
-      const ExactService& y = whole.services[s];
-      EXPECT_NEAR(x.unavailable_at[0], y.unavailable_at[0], 1e-7 * y.unavailable_at[0] + 1e-12);
-      if (!y.load || !y.load->response_s) continue;
-      EXPECT_NEAR(*x.load->response_s, *y.load->response_s, 1e-9 * *y.load->response_s);
+      const ExactService& y = single_chain.services[s];
+      EXPECT_NEAR(x.point_unavailability[0], y.point_unavailability[0],
+                  1e-7 * y.point_unavailability[0] + 1e-12);
+      if (!y.load || !y.load->mean_response_s) continue;
+      EXPECT_NEAR(*x.load->mean_response_s, *y.load->mean_response_s,
+                  1e-9 * *y.load->mean_response_s);
     }
-    for (std::size_t g = 0; g < whole.groups.size(); ++g) {
-      EXPECT_NEAR(modules.groups[g].split, whole.groups[g].split, 1e-9 * whole.groups[g].split);
+    for (std::size_t g = 0; g < single_chain.groups.size(); ++g) {
+      EXPECT_NEAR(modules.groups[g].split_brain_fraction,
+                  single_chain.groups[g].split_brain_fraction,
+                  1e-9 * single_chain.groups[g].split_brain_fraction);
     }
   }
 }
 
-/// How many states are left, after a test that nothing else has changed.
-std::pair<std::size_t, std::size_t> lump(const std::string& text) {
-  const Topology topology = topology_of(text);
-  const auto system = compile(topology, Laws::memoryless);
-  ExactQuestion question;
-  question.most_states = 30'000;
-  question.most_states_of_whole = 30'000;
-  const Exact apart = solve(*system, question);
-  question.interchangeable = interchangeable(topology, *system);
-  const Exact lumped = solve(*system, question);
-  if (question.interchangeable.empty()) return {apart.states, apart.states};
-  EXPECT_TRUE(lumped.lumped) << "what looked interchangeable was not";
-  expect_same(lumped, apart);
-  return {lumped.states, apart.states};
+/// Checks that lumping changes no result. Returns the state counts with and without lumping.
+std::pair<std::size_t, std::size_t> check_lumping(const std::string& text) {
+  const Topology topology = topology_from_yaml(text);
+  const auto system = compile(topology, DistributionForm::memoryless);
+  ExactRequest request;
+  request.max_states = 30'000;
+  request.max_single_chain_states = 30'000;
+  const ExactSolution unlumped = solve_exact(*system, request);
+  request.interchangeable_sets = find_interchangeable(topology, *system);
+  const ExactSolution lumped = solve_exact(*system, request);
+  if (request.interchangeable_sets.empty()) return {unlumped.state_count, unlumped.state_count};
+  EXPECT_TRUE(lumped.is_lumped) << "what looked interchangeable was not";
+  expect_same(lumped, unlumped);
+  return {lumped.state_count, unlumped.state_count};
 }
 
-std::string six_nodes(const std::string& crew, const std::string& group) {
+std::string six_node_yaml(const std::string& discipline, const std::string& group_keys) {
   const auto repair = [&](const char* priority) -> std::string {
-    if (crew.empty()) return "";
-    const bool ranked = crew == "priority" || crew == "preemptive";
-    return std::string(", repair: {crew: ops") + (ranked ? ", priority: " : "") +
-           (ranked ? priority : "") + "}";
+    if (discipline.empty()) return "";
+    const bool has_priorities = discipline == "priority" || discipline == "preemptive";
+    return std::string(", repair: {crew: ops") + (has_priorities ? ", priority: " : "") +
+           (has_priorities ? priority : "") + "}";
   };
   return "nines: 1\n" +
-         (crew.empty() ? "" : "crews: {ops: {size: 1, discipline: " + crew + "}}\n") +
+         (discipline.empty() ? "" : "crews: {ops: {size: 1, discipline: " + discipline + "}}\n") +
          "components:\n"
          "  users: {kind: client}\n"
          "  n-[1..5]: {kind: node, failures: {f: {mttf: 100h, mttr: 4h" +
@@ -430,25 +445,26 @@ std::string six_nodes(const std::string& crew, const std::string& group) {
          repair("1") +
          "}}}\n"
          "groups: {g: {policy: active_active, members: [n-*, m], need: 4" +
-         group +
+         group_keys +
          "}}\n"
          "services: {s: {from: users, through: g, workload: {reads: 50/s, sessions: 100}}}\n";
 }
 
-TEST(Lumping, ChangesNothingWithCrewsOfEveryDiscipline) {
-  for (const char* crew : {"fcfs", "random", "shared", "priority", "preemptive"}) {
-    SCOPED_TRACE(crew);
-    const auto [lumped, apart] = lump(six_nodes(crew, ", sessions: sticky"));
-    EXPECT_LT(3 * lumped, apart) << crew;
+TEST(Lumping, PreservesResultsForEveryCrewDiscipline) {
+  for (const char* discipline : {"fcfs", "random", "shared", "priority", "preemptive"}) {
+    SCOPED_TRACE(discipline);
+    const auto [lumped, unlumped] = check_lumping(six_node_yaml(discipline, ", sessions: sticky"));
+    EXPECT_LT(3 * lumped, unlumped) << discipline;
   }
-  // Five alike, each up or down, and one more: 2^6 and 6 * 2.
-  const auto plain = lump(six_nodes("", ", sessions: sticky"));
+  // Without a crew, five identical nodes and one other have 2^6 states, or 6 * 2 when lumped.
+  const auto plain = check_lumping(six_node_yaml("", ", sessions: sticky"));
   EXPECT_LT(plain.first, plain.second / 4);
 }
 
-TEST(Lumping, ChangesNothingWithViewsAndLinks) {
-  const auto views = lump(six_nodes("", ", sessions: sticky, detection: {delay: {down: 1min}}"));
-  EXPECT_LT(10 * views.first, views.second);
+TEST(Lumping, PreservesResultsWithDetectionDelaysAndLinks) {
+  const auto with_detection =
+      check_lumping(six_node_yaml("", ", sessions: sticky, detection: {delay: {down: 1min}}"));
+  EXPECT_LT(10 * with_detection.first, with_detection.second);
   const char* const network = R"(nines: 1
 components:
   users: {kind: client}
@@ -462,12 +478,12 @@ links:
 groups: {g: {policy: active_active, members: n-*, need: 2}}
 services: {s: {from: users, through: g}}
 )";
-  const auto linked = lump(network);
+  const auto linked = check_lumping(network);
   EXPECT_LT(3 * linked.first, linked.second);
 }
 
-TEST(Lumping, ChangesNothingWithHosts) {
-  // Workers that are alike, though pods name them; pods that are alike, though they name workers.
+TEST(Lumping, PreservesResultsWithHosts) {
+  // Workers are interchangeable, and so are pods, although each kind refers to the other.
   const auto hosted = [](int workers, int pods) {
     return fmt::format(
         "nines: 1\n"
@@ -484,15 +500,15 @@ TEST(Lumping, ChangesNothingWithHosts) {
   };
   for (const auto& [workers, pods] : {std::pair{2, 2}, {3, 2}, {2, 3}}) {
     SCOPED_TRACE(fmt::format("{} workers, {} pods", workers, pods));
-    const auto [lumped, apart] = lump(hosted(workers, pods));
-    EXPECT_LT(2 * lumped, apart);
-    fmt::print("{} workers, {} pods: {} states of {}\n", workers, pods, lumped, apart);
+    const auto [lumped, unlumped] = check_lumping(hosted(workers, pods));
+    EXPECT_LT(2 * lumped, unlumped);
+    fmt::print("{} workers, {} pods: {} states of {}\n", workers, pods, lumped, unlumped);
   }
 }
 
-TEST(Lumping, AnswersMoreOfManyAlikeThatAreIndependent) {
-  // 60 nodes of which 57 are needed: 2^60 states, or 61.
-  const Topology topology = topology_of(
+TEST(Lumping, GivesMeanTimeToOutageOfSixtyIdenticalNodes) {
+  // 57-out-of-60 nodes: 2^60 states, or 61 when lumped.
+  const Topology topology = topology_from_yaml(
       "nines: 1\n"
       "components:\n"
       "  users: {kind: client}\n"
@@ -500,35 +516,36 @@ TEST(Lumping, AnswersMoreOfManyAlikeThatAreIndependent) {
       "groups: {g: {policy: active_active, members: n-*, need: 57}}\n"
       "services: {s: {from: users, through: g}}\n");
   const auto system = compile(topology);
-  ExactQuestion question;
-  question.interchangeable = interchangeable(topology, *system);
-  question.apart_if_small = true;
-  const Exact exact = solve(*system, question);
-  EXPECT_TRUE(exact.whole);
-  EXPECT_EQ(exact.states, 61U);
-  // Up from a birth-death chain: the mean time to four down (Trivedi and Bobbio 2017, section 9.6).
-  double first_h = 0.0;
-  double onward_h = 0.0;  // from k down to k + 1 down
+  ExactRequest request;
+  request.interchangeable_sets = find_interchangeable(topology, *system);
+  request.avoid_lumping_if_small = true;
+  const ExactSolution exact = solve_exact(*system, request);
+  EXPECT_TRUE(exact.is_single_chain);
+  EXPECT_EQ(exact.state_count, 61U);
+  // Birth-death chain: mean time until four nodes are down (Trivedi and Bobbio 2017, section 9.6).
+  double mttf_h = 0.0;
+  double step_h = 0.0;  // mean time from k nodes down to k + 1
   for (int k = 0; k < 4; ++k) {
-    const double fails = (60 - k) / 1000.0;
-    onward_h = 1.0 / fails + k / fails * onward_h;
-    first_h += onward_h;
+    const double failures_per_h = (60 - k) / 1000.0;
+    step_h = 1.0 / failures_per_h + k / failures_per_h * step_h;
+    mttf_h += step_h;
   }
-  EXPECT_NEAR(*exact.services[0].first_outage_s / kHour_s, first_h, 1e-10 * first_h);
+  EXPECT_NEAR(*exact.services[0].mean_time_to_outage_s / kHour_s, mttf_h, 1e-10 * mttf_h);
 }
 
-TEST(Lumping, ChangesNothingInGeneratedTopologies) {
-  const int topologies = effort(6, 12);
+TEST(Lumping, PreservesResultsOnGeneratedTopologies) {
+  const int topologies = quick_or_long(6, 12);
   int lumped = 0;
   std::uint64_t seed = 1;
   for (; lumped < topologies && seed < 2'000; ++seed) {
     const std::string text = FailoverTopology(seed, 3, 2).text(true);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
-    const Topology topology = topology_of(text);
-    if (interchangeable(topology, *compile(topology, Laws::memoryless)).empty()) continue;
+    const Topology topology = topology_from_yaml(text);
+    if (find_interchangeable(topology, *compile(topology, DistributionForm::memoryless)).empty())
+      continue;
     try {
-      const auto [fewer, all] = lump(text);
-      EXPECT_LT(fewer, all);
+      const auto [lumped_states, unlumped_states] = check_lumping(text);
+      EXPECT_LT(lumped_states, unlumped_states);
       ++lumped;
     } catch (const TooManyStates&) {
     }
@@ -537,8 +554,8 @@ TEST(Lumping, ChangesNothingInGeneratedTopologies) {
   EXPECT_EQ(lumped, topologies);
 }
 
-TEST(Lumping, LeavesApartWhatGoesByOrder) {
-  // Active-standby: the first of the list takes over.
+TEST(Lumping, IsNotAppliedWhenMemberOrderMatters) {
+  // Active-standby fails over in list order, so its members are not interchangeable.
   const std::string text =
       "nines: 1\n"
       "components:\n"
@@ -546,13 +563,13 @@ TEST(Lumping, LeavesApartWhatGoesByOrder) {
       "  n-[1..3]: {kind: node, failures: {f: {mttf: 100h, mttr: 4h}}}\n"
       "groups: {g: {policy: active_standby, members: n-*}}\n"
       "services: {s: {from: users, through: g}}\n";
-  const Topology topology = topology_of(text);
-  EXPECT_TRUE(interchangeable(topology, *compile(topology)).empty());
+  const Topology topology = topology_from_yaml(text);
+  EXPECT_TRUE(find_interchangeable(topology, *compile(topology)).empty());
 }
 
-TEST(Lumping, OfWhatOnlyLooksAlikeIsFoundOut) {
-  // Two nodes of different laws, said to be alike.
-  const Topology topology = topology_of(
+TEST(Lumping, DetectsComponentsWronglyDeclaredInterchangeable) {
+  // The two nodes have different MTTFs, but the test declares them interchangeable.
+  const Topology topology = topology_from_yaml(
       "nines: 1\n"
       "components:\n"
       "  users: {kind: client}\n"
@@ -561,29 +578,30 @@ TEST(Lumping, OfWhatOnlyLooksAlikeIsFoundOut) {
       "groups: {g: {policy: active_active, members: [a, b]}}\n"
       "services: {s: {from: users, through: g}}\n");
   const auto system = compile(topology);
-  ExactQuestion question;
-  question.most_states_of_whole = 100;
-  const Exact apart = solve(*system, question);
-  Interchangeable wrong;
-  wrong.rows = {{{ComponentId(0)}, {}, {}, {}}, {{ComponentId(1)}, {}, {}, {}}};
+  ExactRequest request;
+  request.max_single_chain_states = 100;
+  const ExactSolution unlumped = solve_exact(*system, request);
+  InterchangeableSet wrong_set;
+  wrong_set.units = {{{ComponentId(0)}, {}, {}, {}}, {{ComponentId(1)}, {}, {}, {}}};
   for (const CompiledComponent& component : system->components) {
-    if (component.name == "a") wrong.rows[0].components = {component.id};
-    if (component.name == "b") wrong.rows[1].components = {component.id};
+    if (component.name == "a") wrong_set.units[0].components = {component.id};
+    if (component.name == "b") wrong_set.units[1].components = {component.id};
   }
-  Modules modules(*system->model);
-  modules.join_all();
-  class Nobody final : public StateVisitor {
+  ModulePartition modules(*system->model);
+  modules.merge_all();
+  class NullVisitor final : public StateVisitor {
    public:
-    void visit(StateId, const Reading&,
+    void visit(StateId, const StateView&,
                const std::function<std::span<const double>(EvaluationId)>&) override {}
-  } nobody;
+  } visitor;
   ExploreOptions options;
-  options.interchangeable = {wrong};
-  EXPECT_THROW(explore(*system->model, modules, modules.list().front(), options, nobody),
-               NotInterchangeable);
-  question.interchangeable = {wrong};  // and then all is told apart after all
-  EXPECT_NEAR(solve(*system, question).services[0].unavailability, apart.services[0].unavailability,
-              1e-15);
+  options.interchangeable_sets = {wrong_set};
+  EXPECT_THROW(
+      explore_module(*system->model, modules, modules.active_modules().front(), options, visitor),
+      NotInterchangeable);
+  request.interchangeable_sets = {wrong_set};  // the solver falls back to the unlumped chain
+  EXPECT_NEAR(solve_exact(*system, request).services[0].unavailability,
+              unlumped.services[0].unavailability, 1e-15);
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Speed: nines through its public path, all default measures on, beside a loop written by hand for
-// the same model in the same process. What counts is the ratio, not the seconds.
+// Benchmarks nines, through its public API with all default measures, against a minimal baseline
+// loop for the same model in the same process. Compare the ratios, not the absolute times.
 #include <chrono>
 #include <fstream>
 #include <iterator>
@@ -11,14 +11,14 @@
 #include <fmt/format.h>
 
 #include "engine/solve/explore.hpp"
-#include "engine/solve/steady.hpp"
+#include "engine/solve/steady_state.hpp"
 #include "studies/estimate/campaign.hpp"
 #include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/bench/hand_written.hpp"
-#include "tests/bench/large.hpp"
-#include "tests/places.hpp"
+#include "tests/bench/large_model.hpp"
+#include "tests/paths.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -27,19 +27,19 @@ namespace {
 
 constexpr double kHour_s = 3600.0;
 
-std::string text_of(const char* name) {
+std::string read_bench_file(const char* name) {
   std::ifstream file(nines::test::source_path("tests/bench/") + name);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-std::unique_ptr<System> system_of(const std::string& text) {
-  const Loaded loaded = load_topology("bench.yaml", text, "");
+std::unique_ptr<System> compile_yaml(const std::string& yaml) {
+  const LoadResult loaded = load_topology("bench.yaml", yaml, "");
   return compile(*loaded.topology);
 }
 
-void through_nines(benchmark::State& state, const std::string& text, double horizon_s,
+void through_nines(benchmark::State& state, const std::string& yaml, double horizon_s,
                    std::uint64_t runs, unsigned threads) {
-  const auto system = system_of(text);
+  const auto system = compile_yaml(yaml);
   Campaign campaign;
   campaign.horizon_s = horizon_s;
   campaign.runs = runs;
@@ -47,7 +47,7 @@ void through_nines(benchmark::State& state, const std::string& text, double hori
   std::uint64_t events = 0;
   for (auto _ : state) {
     ++campaign.seed;
-    const Outcome outcome = run_campaign(*system, campaign);
+    const CampaignOutcome outcome = run_campaign(*system, campaign);
     benchmark::DoNotOptimize(estimate(*system, campaign, outcome));
     events += outcome.summary.events;
   }
@@ -58,7 +58,7 @@ void through_nines(benchmark::State& state, const std::string& text, double hori
                          benchmark::Counter::kIsRate | benchmark::Counter::kInvert);
 }
 
-void report(benchmark::State& state, const Totals& totals) {
+void report_event_rate(benchmark::State& state, const Totals& totals) {
   benchmark::DoNotOptimize(totals.downtime_s);
   state.counters["events/s"] =
       benchmark::Counter(static_cast<double>(totals.events), benchmark::Counter::kIsRate);
@@ -68,79 +68,85 @@ void report(benchmark::State& state, const Totals& totals) {
 }
 
 template <class Queue>
-void by_hand(benchmark::State& state, Queue queue, std::size_t parts, std::size_t groups,
-             int most_down, double up_s, double down_s, double horizon_s, std::uint64_t runs) {
+void run_k_of_n_baseline(benchmark::State& state, Queue queue, std::size_t components,
+                         std::size_t groups, int max_down, double mttf_s, double mttr_s,
+                         double horizon_s, std::uint64_t runs) {
   std::vector<std::uint8_t> failed;
-  std::vector<int> down;
-  std::vector<double> since(groups);
+  std::vector<int> down_count;
+  std::vector<double> outage_start_s(groups);
   Totals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
-    BlockOfDraws draws(++seed);
+    ExponentialSampler sampler(++seed);
     for (std::uint64_t r = 0; r < runs; ++r) {
       if constexpr (requires { queue.clear(); }) queue.clear();
-      run_groups(queue, draws, parts, groups, most_down, up_s, down_s, horizon_s, failed, down,
-                 since, totals);
+      simulate_k_of_n_groups(queue, sampler, components, groups, max_down, mttf_s, mttr_s,
+                             horizon_s, failed, down_count, outage_start_s, totals);
     }
   }
-  report(state, totals);
+  report_event_rate(state, totals);
 }
 
 void small_by_hand(benchmark::State& state, double horizon_s, std::uint64_t runs) {
-  by_hand(state, QuaternaryHeap(5), 5, 1, 2, 1000 * kHour_s, 10 * kHour_s, horizon_s, runs);
+  run_k_of_n_baseline(state, QuaternaryHeap(5), 5, 1, 2, 1000 * kHour_s, 10 * kHour_s, horizon_s,
+                      runs);
 }
 
 constexpr std::uint64_t kLargeRuns = 640;
 
 BENCHMARK_CAPTURE(small_by_hand, 1_year, kYear_s, 20'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, small_1_year, text_of("small.yaml"), kYear_s, 20'000, 1)
+BENCHMARK_CAPTURE(through_nines, small_1_year, read_bench_file("small.yaml"), kYear_s, 20'000, 1)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(small_by_hand, 100_years, 100 * kYear_s, 200)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, small_100_years, text_of("small.yaml"), 100 * kYear_s, 200, 1)
+BENCHMARK_CAPTURE(through_nines, small_100_years, read_bench_file("small.yaml"), 100 * kYear_s, 200,
+                  1)
     ->Unit(benchmark::kMillisecond);
 
 void medium_by_hand(benchmark::State& state, double horizon_s, std::uint64_t runs) {
-  MediumByHand model;
+  MediumBaseline model;
   Totals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
-    model.begin(++seed);
+    model.reseed(++seed);
     for (std::uint64_t r = 0; r < runs; ++r) model.run(horizon_s, totals);
   }
-  report(state, totals);
+  report_event_rate(state, totals);
   state.counters["unavailability"] = totals.downtime_s / (horizon_s * static_cast<double>(runs) *
                                                           static_cast<double>(state.iterations()));
 }
 BENCHMARK_CAPTURE(medium_by_hand, 10_years, 10 * kYear_s, 2000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, medium_10_years, text_of("medium.yaml"), 10 * kYear_s, 2000, 1)
+BENCHMARK_CAPTURE(through_nines, medium_10_years, read_bench_file("medium.yaml"), 10 * kYear_s,
+                  2000, 1)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(medium_by_hand, 1_year, kYear_s, 10'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, medium_1_year, text_of("medium.yaml"), kYear_s, 10'000, 1)
+BENCHMARK_CAPTURE(through_nines, medium_1_year, read_bench_file("medium.yaml"), kYear_s, 10'000, 1)
     ->Unit(benchmark::kMillisecond);
 
 template <class Queue>
-void large_by_hand(benchmark::State& state, Queue queue) {
-  LargeByHand<Queue> model(std::move(queue));
+void run_large_baseline(benchmark::State& state, Queue queue) {
+  LargeBaseline<Queue> model(std::move(queue));
   Totals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
-    BlockOfDraws draws(++seed);
-    for (std::uint64_t r = 0; r < kLargeRuns; ++r) model.run(draws, kYear_s, totals);
+    ExponentialSampler sampler(++seed);
+    for (std::uint64_t r = 0; r < kLargeRuns; ++r) model.run(sampler, kYear_s, totals);
   }
-  report(state, totals);
+  report_event_rate(state, totals);
 }
-void large_by_hand_heap(benchmark::State& state) { large_by_hand(state, QuaternaryHeap(10'500)); }
+void large_by_hand_heap(benchmark::State& state) {
+  run_large_baseline(state, QuaternaryHeap(10'500));
+}
 void large_by_hand_calendar(benchmark::State& state) {
-  // About one event a bucket: 10,500 parts of which nearly all wait for a failure.
-  large_by_hand(state, CalendarQueue(10'500, kHour_s));
+  // About one event per bucket: nearly all 10,500 components are waiting for a failure.
+  run_large_baseline(state, CalendarQueue(10'500, kHour_s));
 }
 BENCHMARK(large_by_hand_heap)->Unit(benchmark::kMillisecond);
 BENCHMARK(large_by_hand_calendar)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, large_1_year, large_text(), kYear_s, kLargeRuns, 1)
+BENCHMARK_CAPTURE(through_nines, large_1_year, large_model_yaml(), kYear_s, kLargeRuns, 1)
     ->Unit(benchmark::kMillisecond);
 
-/// Runs per second on one core and on two: their quotient is the efficiency.
-/// The web shop in two racks, with failover, sessions and a replica: simulated years a second.
+/// Measures simulated years per second for the two-rack web shop (failover, sessions, a replica)
+/// on one core and on two. The ratio of the rates per core is the parallel efficiency.
 void web_shop(benchmark::State& state) {
   const auto system = compile(*load_topology_file(library_path("web-shop-two-racks")).topology);
   Campaign campaign;
@@ -149,7 +155,7 @@ void web_shop(benchmark::State& state) {
   campaign.threads = static_cast<unsigned>(state.range(0));
   for (auto _ : state) {
     ++campaign.seed;
-    const Outcome outcome = run_campaign(*system, campaign);
+    const CampaignOutcome outcome = run_campaign(*system, campaign);
     benchmark::DoNotOptimize(estimate(*system, campaign, outcome));
   }
   const double years = static_cast<double>(state.iterations()) * 2'000.0;
@@ -159,21 +165,21 @@ void web_shop(benchmark::State& state) {
 }
 BENCHMARK(web_shop)->Arg(1)->Arg(2)->Unit(benchmark::kMillisecond)->UseRealTime();
 
-BENCHMARK_CAPTURE(through_nines, small_1_core, text_of("small.yaml"), kYear_s, 200'000, 1)
+BENCHMARK_CAPTURE(through_nines, small_1_core, read_bench_file("small.yaml"), kYear_s, 200'000, 1)
     ->Unit(benchmark::kMillisecond)
     ->UseRealTime();
-BENCHMARK_CAPTURE(through_nines, small_2_cores, text_of("small.yaml"), kYear_s, 200'000, 2)
+BENCHMARK_CAPTURE(through_nines, small_2_cores, read_bench_file("small.yaml"), kYear_s, 200'000, 2)
     ->Unit(benchmark::kMillisecond)
     ->UseRealTime();
 
 void load_and_compile_10000(benchmark::State& state) {
-  const std::string text = large_text();
-  for (auto _ : state) benchmark::DoNotOptimize(system_of(text));
+  const std::string yaml = large_model_yaml();
+  for (auto _ : state) benchmark::DoNotOptimize(compile_yaml(yaml));
 }
 BENCHMARK(load_and_compile_10000)->Unit(benchmark::kMillisecond);
 
-/// Members behind a balancer with a delayed view: each up or down, in view or not, so 4^members.
-std::string viewed(std::int64_t members) {
+/// Returns a load-balanced group with delayed detection: 4^members states (up/down x in/out).
+std::string delayed_detection_yaml(std::int64_t members) {
   return "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1.." + std::to_string(members) +
          "]: {kind: node, failures: {f: {mttf: 900h, mttr: 4h}}}\n"
          "groups:\n  g: {policy: active_active, members: n-*, need: 3,\n"
@@ -181,12 +187,12 @@ std::string viewed(std::int64_t members) {
          "services: {s: {from: users, through: g}}\n";
 }
 
-class DownStates final : public StateVisitor {
+class DownStateCollector final : public StateVisitor {
  public:
-  explicit DownStates(SignalId available) : available_(available) {}
-  void visit(StateId, const Reading& reading,
+  explicit DownStateCollector(SignalId available) : available_(available) {}
+  void visit(StateId, const StateView& view,
              const std::function<std::span<const double>(EvaluationId)>&) override {
-    down.push_back(reading.value(available_) ? 0 : 1);
+    down.push_back(view.value(available_) ? 0 : 1);
   }
   std::vector<std::uint8_t> down;
 
@@ -194,37 +200,37 @@ class DownStates final : public StateVisitor {
   SignalId available_;
 };
 
-/// Explores all members as one chain, then solves it for the long run.
+/// Measures building one Markov chain for the whole group and solving it for the steady state.
 void explore_and_solve(benchmark::State& state) {
-  const auto system = system_of(viewed(state.range(0)));
+  const auto system = compile_yaml(delayed_detection_yaml(state.range(0)));
   double explore_s = 0.0;
   double solve_s = 0.0;
   std::size_t states = 0;
   std::size_t transitions = 0;
   using Clock = std::chrono::steady_clock;
   for (auto _ : state) {
-    Modules modules(*system->model);
-    modules.join_all();
-    DownStates visitor(system->services[0].available);
-    const auto begun = Clock::now();
-    const auto explored =
-        explore(*system->model, modules, modules.list().front(), ExploreOptions{}, visitor);
-    const auto found = Clock::now();
-    benchmark::DoNotOptimize(steady_state(explored->chain, visitor.down));
-    const auto solved = Clock::now();
-    explore_s += std::chrono::duration<double>(found - begun).count();
-    solve_s += std::chrono::duration<double>(solved - found).count();
+    ModulePartition modules(*system->model);
+    modules.merge_all();
+    DownStateCollector visitor(system->services[0].available);
+    const auto start_time = Clock::now();
+    const auto explored = explore_module(*system->model, modules, modules.active_modules().front(),
+                                         ExploreOptions{}, visitor);
+    const auto explored_time = Clock::now();
+    benchmark::DoNotOptimize(solve_steady_state(explored->chain, visitor.down));
+    const auto solved_time = Clock::now();
+    explore_s += std::chrono::duration<double>(explored_time - start_time).count();
+    solve_s += std::chrono::duration<double>(solved_time - explored_time).count();
     states = explored->chain.size();
-    transitions = explored->chain.out.other.size();
+    transitions = explored->chain.outgoing.column.size();
   }
-  const auto rounds = static_cast<double>(state.iterations());
+  const auto iterations = static_cast<double>(state.iterations());
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   state.counters["states"] = static_cast<double>(states);
   state.counters["transitions"] = static_cast<double>(transitions);
-  state.counters["states/s"] = static_cast<double>(states) * rounds / explore_s;
-  state.counters["explore_s"] = explore_s / rounds;
-  state.counters["solve_s"] = solve_s / rounds;
+  state.counters["states/s"] = static_cast<double>(states) * iterations / explore_s;
+  state.counters["explore_s"] = explore_s / iterations;
+  state.counters["solve_s"] = solve_s / iterations;
   state.counters["peak_MB"] = static_cast<double>(usage.ru_maxrss) / 1024.0;
 }
 BENCHMARK(explore_and_solve)->Arg(7)->Arg(8)->Arg(10)->Unit(benchmark::kMillisecond);

@@ -1,5 +1,5 @@
-// Rare outages: how long it takes until the downtime is known to a standard error of 1 %, with what
-// is learnt about the topology before.
+// Benchmarks rare-event sampling: the time to estimate the unavailability to a relative standard
+// error of 1 %, including the preceding analysis of the topology.
 #include <fstream>
 #include <iterator>
 #include <regex>
@@ -8,64 +8,70 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "tests/places.hpp"
-#include "tests/studies/rare_events/by_branches.hpp"
+#include "tests/paths.hpp"
+#include "tests/studies/rare_events/branches_only.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::bench {
 namespace {
 
-/// So many groups of nodes, of each of which so many are needed.
-std::string groups_of(int groups, int nodes, int need, const std::string& fails) {
+/// Returns a service that depends on `groups` groups, each needing `need` of its `nodes` nodes.
+std::string k_of_n_groups_yaml(int groups, int nodes, int need, const std::string& failure_mode) {
   std::string components = "nines: 1\ncomponents:\n  users: {kind: client}\n";
-  std::string all = "groups:\n";
-  std::string names;
+  std::string groups_yaml = "groups:\n";
+  std::string group_names;
   for (int g = 0; g < groups; ++g) {
-    components +=
-        fmt::format("  n-{}-[1..{}]: {{kind: node, failures: {{f: {{{}}}}}}}\n", g, nodes, fails);
-    all +=
+    components += fmt::format("  n-{}-[1..{}]: {{kind: node, failures: {{f: {{{}}}}}}}\n", g, nodes,
+                              failure_mode);
+    groups_yaml +=
         fmt::format("  g-{0}: {{policy: active_active, members: n-{0}-*, need: {1}}}\n", g, need);
-    names += fmt::format("{}g-{}", g == 0 ? "" : ", ", g);
+    group_names += fmt::format("{}g-{}", g == 0 ? "" : ", ", g);
   }
-  return components + all + "services: {s: {from: users, through: [" + names + "]}}\n";
+  return components + groups_yaml + "services: {s: {from: users, through: [" + group_names +
+         "]}}\n";
 }
 
-/// The medium benchmark, of parts that live so much longer.
-std::string medium(const std::string& zeros) {
+/// Returns medium.yaml with `zeros` appended to each time to failure: "00" multiplies it by 100.
+std::string scaled_medium_yaml(const std::string& zeros) {
   std::ifstream file(nines::test::source_path("tests/bench/medium.yaml"));
   const std::string text{std::istreambuf_iterator<char>(file), {}};
   return std::regex_replace(text, std::regex("(mttf: |scale=)([0-9]+)h"), "$1$02" + zeros + "h");
 }
 
 void known_to_one_percent(benchmark::State& state, const std::string& text) {
-  const Loaded loaded = load_topology("bench.yaml", text, "");
+  const LoadResult loaded = load_topology("bench.yaml", text, "");
   const auto system = compile(*loaded.topology);
   Campaign campaign;
   campaign.threads = 1;
   campaign.precision = 0.0196;
   for (auto _ : state) {
     ++campaign.seed;
-    const Estimate u =
-        test::by_branches(*loaded.topology, *system, campaign).services[0].unavailability;
-    state.counters["unavailable"] = u.value;
-    state.counters["half_width"] = 0.5 * (u.high - u.low) / u.value;
+    const Estimate unavailability =
+        test::estimate_from_branches_only(*loaded.topology, *system, campaign)
+            .services[0]
+            .unavailability;
+    state.counters["unavailable"] = unavailability.value;
+    state.counters["half_width"] =
+        0.5 * (unavailability.high - unavailability.low) / unavailability.value;
   }
 }
 
 BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e8,
-                  groups_of(1, 5, 3, "mttf: 10000h, mttr: 10h"))
+                  k_of_n_groups_yaml(1, 5, 3, "mttf: 10000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e11,
-                  groups_of(1, 5, 3, "mttf: 100000h, mttr: 10h"))
+                  k_of_n_groups_yaml(1, 5, 3, "mttf: 100000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e14,
-                  groups_of(1, 5, 3, "mttf: 1000000h, mttr: 10h"))
+                  k_of_n_groups_yaml(1, 5, 3, "mttf: 1000000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, medium_10, medium("0"))->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, medium_100, medium("00"))->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(known_to_one_percent, medium_10, scaled_medium_yaml("0"))
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(known_to_one_percent, medium_100, scaled_medium_yaml("00"))
+    ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(known_to_one_percent, fifty_groups,
-                  groups_of(50, 4, 2, "mttf: 10000h, mttr: 10h"))
+                  k_of_n_groups_yaml(50, 4, 2, "mttf: 10000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
 
 }  // namespace

@@ -11,50 +11,52 @@
 #include <QToolTip>
 #include <QWheelEvent>
 
-#include "gui/charts/study_figures.hpp"
+#include "gui/charts/study_charts.hpp"
 #include "gui/work/export.hpp"
-#include "tests/gui/details.hpp"
-#include "tests/gui/seen.hpp"
+#include "tests/gui/widget_details.hpp"
+#include "tests/gui/widget_text.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test {
 
-QStringList difference(const QString& before, const QString& after) {
+QStringList diff_lines(const QString& before, const QString& after) {
   if (before == after) return {};
   const QTemporaryDir folder;
-  write(folder.filePath("before"), before.toUtf8());
-  write(folder.filePath("after"), after.toUtf8());
+  write_file_bytes(folder.filePath("before"), before.toUtf8());
+  write_file_bytes(folder.filePath("after"), after.toUtf8());
   QProcess diff;
   diff.start("diff", {"-U0", "-F^\\$ ", folder.filePath("before"), folder.filePath("after")});
   EXPECT_TRUE(diff.waitForFinished());
-  QStringList lines = text(diff.readAllStandardOutput().toStdString()).split('\n').mid(2);
+  QStringList lines = to_qstring(diff.readAllStandardOutput().toStdString()).split('\n').mid(2);
   lines.replaceInStrings(QRegularExpression("^@@.*@@ ?"), "");
   return lines.filter(QRegularExpression("^[-+$]"));
 }
 
 namespace {
 
-class Driver final : public Window {
+class Driver final : public MainWindowTest {
  public:
-  /// Changes are lost without a question, unless the command has an answer to it.
-  explicit Driver(const Folders& folders) : Window(folders.written), read_(folders.read) {
-    Window::SetUp();
+  /// Opens the window. Unsaved changes are discarded unless the script line supplies an answer.
+  explicit Driver(const DriverFolders& folders)
+      : MainWindowTest(folders.output), input_folder_(folders.input) {
+    MainWindowTest::SetUp();
     window().ask_about_changes = [this] {
-      return answers_.isEmpty() ? MainWindow::Answer::discard : asks_about_changes_();
+      return answers_.isEmpty() ? MainWindow::SaveChoice::discard : original_save_prompt_();
     };
-    window().show_side(MainWindow::Side::properties);
+    window().show_side_tab(MainWindow::SideTab::properties);
     document().now_ms = [this] { return now_ms_; };
-    QObject::connect(&dialogs_, &QTimer::timeout, &window(), [this] { answer(); });
-    dialogs_.start(5);
+    QObject::connect(&dialog_timer_, &QTimer::timeout, &window(),
+                     [this] { answer_menu_or_dialog(); });
+    dialog_timer_.start(5);
   }
 
-  QString said(const QString& line);
+  QString run_line(const QString& line);
 
  private:
   void TestBody() override {}
 
-  /// The names that "part%3", "row%40" and the like count through.
-  QStringList all_of(const QString& kind) {
+  /// Returns the names that a placeholder such as "part%3" or "row%40" indexes, for its `kind`.
+  QStringList placeholder_names(const QString& kind) {
     QStringList names;
     const CanvasScene& scene = window().scene();
     for (const auto& [name, item] : scene.components()) {
@@ -66,8 +68,8 @@ class Driver final : public Window {
     for (const auto& [name, item] : scene.areas()) {
       if (kind == (item->kind() == AreaItem::Kind::group ? "group" : "domain")) names << name;
     }
-    for (QTreeWidgetItemIterator at(window().sheet().tree()); *at != nullptr; ++at) {
-      const QTreeWidgetItem* row = *at;
+    for (QTreeWidgetItemIterator it(window().property_sheet().tree()); *it != nullptr; ++it) {
+      const QTreeWidgetItem* row = *it;
       if (kind != "row" && !(kind == "written" && row->font(0).bold()) &&
           !(kind == "adding" && row->text(0).startsWith('+'))) {
         continue;
@@ -79,432 +81,459 @@ class Driver final : public Window {
   }
 
   template <class List>
-  static auto counted(const List& all, const QString& number) {
-    if (all.isEmpty()) throw std::runtime_error("there is none");
-    return all[number.toInt() % all.size()];
+  static auto element_modulo(const List& items, const QString& index) {
+    if (items.isEmpty()) throw std::runtime_error("there is none");
+    return items[index.toInt() % items.size()];
   }
 
-  void perform(const QString& command) {
-    static const QRegularExpression nth("^([a-z_]+)%(\\d+)$");
-    a_ = command.section(' ', 1).split(", ");
-    const auto known = commands();
-    const auto deed = known.find(command.section(' ', 0, 0));
-    if (deed == known.end()) qFatal("command not found: %s", qPrintable(command));
+  void run_command(const QString& command) {
+    static const QRegularExpression placeholder("^([a-z_]+)%(\\d+)$");
+    args_ = command.section(' ', 1).split(", ");
+    const auto handlers = command_handlers();
+    const auto handler = handlers.find(command.section(' ', 0, 0));
+    if (handler == handlers.end()) qFatal("command not found: %s", qPrintable(command));
     try {
-      for (QString& word : a_) {
-        const QRegularExpressionMatch is = nth.match(word);
-        if (is.hasMatch()) out_ << "= " + (word = counted(all_of(is.captured(1)), is.captured(2)));
+      for (QString& argument : args_) {
+        const QRegularExpressionMatch matched = placeholder.match(argument);
+        if (matched.hasMatch())
+          output_ << "= " + (argument = element_modulo(placeholder_names(matched.captured(1)),
+                                                       matched.captured(2)));
       }
-      deed->second();
+      handler->second();
     } catch (const std::runtime_error& error) {
-      out_ << "cannot: " + text(error.what());
+      output_ << "cannot: " + to_qstring(error.what());
     }
   }
 
-  /// "40 -20" on the canvas, a part, the middle of a link, or the border of an area.
-  QPointF spot(const QString& name) {
+  /// Returns the scene position of coordinates ("40 -20"), a component, an edge or an area's title.
+  QPointF scene_position(const QString& name) {
     const CanvasScene& scene = window().scene();
     if (name.contains(' '))
       return {name.section(' ', 0, 0).toDouble(), name.section(' ', 1).toDouble()};
-    if (const ComponentItem* part = scene.component(name)) return part->pos();
+    if (const ComponentItem* component = scene.component(name)) return component->pos();
     if (scene.edges().contains(name))
       return scene.edges().find(name)->second->boundingRect().center();
     if (scene.areas().contains(name)) return scene.areas().at(name)->title_box().center();
-    throw std::runtime_error("there is no " + utf8(name));
+    throw std::runtime_error("there is no " + to_utf8(name));
   }
 
-  /// Where a link is drawn from.
-  QPointF border(const QString& name) {
-    const ComponentItem* const part = window().scene().component(name);
-    return spot(name) + QPointF(part == nullptr ? 0.0 : part->box().right() - 4, 0);
+  /// Returns a point just inside a component's right border, where dragging starts a new link.
+  QPointF link_start_position(const QString& name) {
+    const ComponentItem* const component = window().scene().component(name);
+    return scene_position(name) +
+           QPointF(component == nullptr ? 0.0 : component->box().right() - 4, 0);
   }
 
-  /// Finds a widget by its name, its class or its words, and a menu by its title. A visible widget
-  /// goes before a hidden one.
+  /// Finds a widget by object name, accessible name, class, button text or menu title. Prefers a
+  /// visible widget to a hidden one.
   template <class Widget>
-  Widget& named(const QString& name) {
+  Widget& find_widget(const QString& name) {
     auto* found = name == "main" ? qobject_cast<Widget*>(&window()) : nullptr;
-    for (Widget* one : window().findChildren<Widget*>()) {
-      const auto* button = qobject_cast<const QAbstractButton*>(one);
-      const auto* menu = qobject_cast<const QMenu*>(one);
-      const bool is = one->objectName() == name || one->accessibleName() == name ||
-                      one->metaObject()->className() == "nines::gui::" + name ||
-                      (button != nullptr && button->text().remove('&') == name) ||
-                      (menu != nullptr && menu->title().remove('&') == name);
-      if (is && (found == nullptr || (one->isVisible() && !found->isVisible()))) found = one;
+    for (Widget* candidate : window().findChildren<Widget*>()) {
+      const auto* button = qobject_cast<const QAbstractButton*>(candidate);
+      const auto* menu = qobject_cast<const QMenu*>(candidate);
+      const bool matches = candidate->objectName() == name || candidate->accessibleName() == name ||
+                           candidate->metaObject()->className() == "nines::gui::" + name ||
+                           (button != nullptr && button->text().remove('&') == name) ||
+                           (menu != nullptr && menu->title().remove('&') == name);
+      if (matches && (found == nullptr || (candidate->isVisible() && !found->isVisible())))
+        found = candidate;
     }
-    if (found == nullptr) throw std::runtime_error("there is no " + utf8(name));
+    if (found == nullptr) throw std::runtime_error("there is no " + to_utf8(name));
     return *found;
   }
 
-  /// With all details, and a sum of all lines: that sees what has gone or changed places, too.
-  void look(const QString& name) {
-    const QWidget& widget = named<QWidget>(name);
-    QStringList now = seen(widget);
-    add_details(now, widget);
-    const QString all = without_paths(now.join('\n'));
-    const QStringList before = std::exchange(seen_["all of " + name], now);
-    now.removeIf([&](const QString& line) { return before.contains(line); });
-    out_ << now << QStringLiteral("sum %1").arg(qChecksum(all.toUtf8()));
+  /// Prints a widget's new detail lines, and a checksum that also detects removed or moved lines.
+  void print_detailed_changes(const QString& name) {
+    const QWidget& widget = find_widget<QWidget>(name);
+    QStringList lines = describe_widget(widget);
+    append_widget_details(lines, widget);
+    const QString full_text = without_paths(lines.join('\n'));
+    const QStringList before = std::exchange(last_printed_["all of " + name], lines);
+    lines.removeIf([&](const QString& line) { return before.contains(line); });
+    output_ << lines << QStringLiteral("sum %1").arg(qChecksum(full_text.toUtf8()));
   }
 
-  /// What is new since it was last looked at, and the beginnings of what has gone.
-  void see(const QWidget& widget) {
-    const QStringList before = std::exchange(seen_[a_[0]], seen(widget));
-    const QStringList& now = seen_[a_[0]];
-    static const QRegularExpression behind(" *[:|{].*");
-    constexpr qsizetype kEnough = 50;
-    const auto begin = [](QString line) { return line.remove(behind).trimmed().left(kEnough); };
-    QStringList there;
-    for (const QString& line : now) {
-      there << begin(line);
-      if (!before.contains(line)) out_ << line;
+  /// Prints the lines added since the widget was last printed, and the prefixes of removed lines.
+  void print_changes(const QWidget& widget) {
+    const QStringList before = std::exchange(last_printed_[args_[0]], describe_widget(widget));
+    const QStringList& current = last_printed_[args_[0]];
+    static const QRegularExpression after_prefix(" *[:|{].*");
+    constexpr qsizetype kMaxPrefixLength = 50;
+    const auto prefix_of = [](QString line) {
+      return line.remove(after_prefix).trimmed().left(kMaxPrefixLength);
+    };
+    QStringList prefixes;
+    for (const QString& line : current) {
+      prefixes << prefix_of(line);
+      if (!before.contains(line)) output_ << line;
     }
-    QStringList gone;
+    QStringList removed;
     for (const QString& line : before) {
-      if (!there.contains(begin(line))) gone << begin(line);
+      if (!prefixes.contains(prefix_of(line))) removed << prefix_of(line);
     }
-    gone.removeDuplicates();
-    if (!gone.isEmpty()) add_list(out_, "gone:", gone, 12);
+    removed.removeDuplicates();
+    if (!removed.isEmpty()) append_list(output_, "gone:", removed, 12);
   }
 
-  QTreeWidgetItem* row() {
-    QTreeWidgetItem* const found = window().sheet().row(a_[0].split('/'));
-    if (found == nullptr) throw std::runtime_error("there is no row " + utf8(a_[0]));
+  QTreeWidgetItem* property_row() {
+    QTreeWidgetItem* const found = window().property_sheet().find_row(args_[0].split('/'));
+    if (found == nullptr) throw std::runtime_error("there is no row " + to_utf8(args_[0]));
     return found;
   }
 
-  void ask_about_row() {
-    QTreeWidget& tree = *window().sheet().tree();
-    tree.scrollToItem(row());
-    Q_EMIT tree.customContextMenuRequested(tree.visualItemRect(row()).center());
+  void open_row_context_menu() {
+    QTreeWidget& tree = *window().property_sheet().tree();
+    tree.scrollToItem(property_row());
+    Q_EMIT tree.customContextMenuRequested(tree.visualItemRect(property_row()).center());
   }
 
-  /// Moves a part, and looks before it is let go.
-  void move_part() {
-    const QPointF from = spot(a_[0]);
-    const QPointF to(a_[1].toInt(), a_[2].toInt());
-    ComponentItem* const part = window().scene().component(a_[0]);
-    a_ = QStringList{"canvas"};
-    drag(from, to, [&] {
-      // In a window of another size it would stand a point beside.
-      if (part->pos() != from) part->setPos(to);
-      see(window().canvas());
+  /// Drags a component, and prints the canvas changes before releasing the mouse button.
+  void move_component() {
+    const QPointF from = scene_position(args_[0]);
+    const QPointF to(args_[1].toInt(), args_[2].toInt());
+    ComponentItem* const component = window().scene().component(args_[0]);
+    args_ = QStringList{"canvas"};
+    drag_on_canvas(from, to, [&] {
+      // Set the exact position: pixel rounding makes it vary by one with the window size.
+      if (component->pos() != from) component->setPos(to);
+      print_changes(window().canvas());
     });
   }
 
-  /// Types without a pause until something is kept for the case of a crash, which it says; or for
-  /// longer than the moment after which it should have been.
-  void hurry() {
-    constexpr int kLonger_ms = 3500;
+  /// Types continuously until a crash recovery snapshot appears, and prints the snapshot. Gives up
+  /// after a timeout that is longer than the delay within which a snapshot is due.
+  void type_until_recovery_snapshot() {
+    constexpr int kTimeout_ms = 3500;
     const QDir folder(file("recovery"));
-    QString kept = "nothing was kept";
-    const auto look = [&] {
+    QString snapshot = "nothing was kept";
+    const auto find_snapshot = [&] {
       for (const QString& name : folder.entryList({"*.json"})) {
-        const QString one = text(bytes(folder.filePath(name)).toStdString()).simplified();
-        if (one.contains(document().path())) kept = one;
+        const QString contents =
+            to_qstring(read_file_bytes(folder.filePath(name)).toStdString()).simplified();
+        if (contents.contains(document().path())) snapshot = contents;
       }
-      return kept.startsWith('{');
+      return snapshot.startsWith('{');
     };
     QElapsedTimer clock;
-    for (clock.start(); clock.elapsed() < kLonger_ms && !look(); QTest::qWait(50)) {
+    for (clock.start(); clock.elapsed() < kTimeout_ms && !find_snapshot(); QTest::qWait(50)) {
       QTest::keyClicks(&window().editor(), "x");
     }
-    // The name of the folder may have some, too.
-    out_ << without_paths(kept).replace(QRegularExpression("x+"), "x");
+    // Remove the paths before collapsing the typed "x"s, because a folder name may contain "x" too.
+    output_ << without_paths(snapshot).replace(QRegularExpression("x+"), "x");
     while (document().undo_stack().canUndo()) document().undo_stack().undo();
   }
 
-  /// The menu of a thing on the canvas, or of the ground.
-  void ask_on_canvas() {
-    ask_at(window().canvas().viewport(), window().canvas().mapFromScene(spot(a_[0])));
+  /// Opens the context menu of a canvas item, or of the background.
+  void open_canvas_context_menu() {
+    send_context_menu_event(window().canvas().viewport(),
+                            window().canvas().mapFromScene(scene_position(args_[0])));
   }
 
-  static void ask_at(QWidget* port, QPoint at) {
-    QContextMenuEvent asks(QContextMenuEvent::Mouse, at, port->mapToGlobal(at));
-    QApplication::sendEvent(port, &asks);
+  static void send_context_menu_event(QWidget* viewport, QPoint at) {
+    QContextMenuEvent event(QContextMenuEvent::Mouse, at, viewport->mapToGlobal(at));
+    QApplication::sendEvent(viewport, &event);
   }
 
-  static void turn_wheel(QWidget* port, QPointF at, int by, Qt::KeyboardModifiers keys) {
-    QWheelEvent turns(at, port->mapToGlobal(at), {}, {0, by}, Qt::NoButton, keys, Qt::NoScrollPhase,
-                      false);
-    QApplication::sendEvent(port, &turns);
+  static void send_wheel_event(QWidget* viewport, QPointF at, int angle_delta,
+                               Qt::KeyboardModifiers modifiers) {
+    QWheelEvent event(at, viewport->mapToGlobal(at), {}, {0, angle_delta}, Qt::NoButton, modifiers,
+                      Qt::NoScrollPhase, false);
+    QApplication::sendEvent(viewport, &event);
   }
 
-  /// "Ctrl", "Alt" or "Shift", as an argument behind the others.
-  Qt::KeyboardModifiers held(qsizetype argument) const {
-    return a_.size() > argument ? QKeySequence(a_[argument] + "+A")[0].keyboardModifiers()
+  /// Parses an optional trailing argument ("Ctrl", "Alt" or "Shift") as keyboard modifiers.
+  Qt::KeyboardModifiers modifiers_argument(qsizetype index) const {
+    return args_.size() > index ? QKeySequence(args_[index] + "+A")[0].keyboardModifiers()
                                 : Qt::NoModifier;
   }
 
-  /// Of the visible widgets in the one that is named.
+  /// Returns a visible, enabled `Widget`. Argument 0 names its ancestor, argument 1 is its index.
   template <class Widget>
-  Widget& visible() {
-    QList<Widget*> all = named<QWidget>(a_[0]).findChildren<Widget*>();
-    all.removeIf([](const Widget* one) { return !one->isVisible() || !one->isEnabled(); });
-    return *counted(all, a_[1]);
+  Widget& visible_descendant() {
+    QList<Widget*> widgets = find_widget<QWidget>(args_[0]).findChildren<Widget*>();
+    widgets.removeIf(
+        [](const Widget* widget) { return !widget->isVisible() || !widget->isEnabled(); });
+    return *element_modulo(widgets, args_[1]);
   }
 
-  /// The tool tips at a place of the text, and in the margin beside it.
-  void show_tips() {
+  /// Prints the YAML editor's tooltips for the cursor position: in the margin, then in the text.
+  void print_editor_tooltips() {
     YamlEditor& editor = window().editor();
     const QPoint at = editor.cursorRect().center();
-    for (QWidget* over : {editor.childAt(1, 1), static_cast<QWidget*>(&editor)}) {
+    for (QWidget* target : {editor.childAt(1, 1), static_cast<QWidget*>(&editor)}) {
       QToolTip::showText({}, "no tip");
-      QHelpEvent asks(QEvent::ToolTip, at + QPoint(editor.margin_width(), 0), {});
-      QApplication::sendEvent(over, &asks);
-      out_ << QToolTip::text();
+      QHelpEvent event(QEvent::ToolTip, at + QPoint(editor.margin_width(), 0), {});
+      QApplication::sendEvent(target, &event);
+      output_ << QToolTip::text();
     }
   }
 
-  void pick_row() {
-    auto& items = named<QAbstractItemView>(a_[0]);
+  void select_view_row() {
+    auto& items = find_widget<QAbstractItemView>(args_[0]);
     const int rows = items.model()->rowCount();
     if (rows == 0) throw std::runtime_error("there is no row");
-    items.setCurrentIndex(items.model()->index(a_[1].toInt() % rows, 0));
+    items.setCurrentIndex(items.model()->index(args_[1].toInt() % rows, 0));
     if (!items.currentIndex().isValid()) throw std::runtime_error("the row is a heading");
-    if (a_.value(2) == "activate") Q_EMIT items.activated(items.currentIndex());
-    if (a_.value(2) == "write") items.model()->setData(items.currentIndex(), a_[3]);
+    if (args_.value(2) == "activate") Q_EMIT items.activated(items.currentIndex());
+    if (args_.value(2) == "write") items.model()->setData(items.currentIndex(), args_[3]);
   }
 
-  /// Clicks on the timeline, at a share of what it shows; or turns the wheel there to look closer.
-  void point_at_timeline() {
-    constexpr int kNames = 130;  // to the left of it
-    constexpr int kBehind = 8;
-    QWidget* port = named<Timeline>("timeline").viewport();
-    const int left = scaled(kNames);
-    const QPointF at(left + a_[0].toDouble() * (port->width() - left - kBehind), 30);
-    if (a_.size() > 1) return turn_wheel(port, at, a_[1].toInt(), Qt::ControlModifier);
-    QMouseEvent press(QEvent::MouseButtonPress, at, port->mapToGlobal(at), Qt::LeftButton,
+  /// Clicks at a fraction of the timeline's width. With a second argument, zooms there instead.
+  void click_or_zoom_timeline() {
+    constexpr int kNamesWidth_px = 130;  // the column of names, left of the time axis
+    constexpr int kRightMargin_px = 8;
+    QWidget* viewport = find_widget<Timeline>("timeline").viewport();
+    const int left = scaled_px(kNamesWidth_px);
+    const QPointF at(left + args_[0].toDouble() * (viewport->width() - left - kRightMargin_px), 30);
+    if (args_.size() > 1)
+      return send_wheel_event(viewport, at, args_[1].toInt(), Qt::ControlModifier);
+    QMouseEvent press(QEvent::MouseButtonPress, at, viewport->mapToGlobal(at), Qt::LeftButton,
                       Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(port, &press);
+    QApplication::sendEvent(viewport, &press);
   }
 
-  /// Stops a simulation at its first figures: how many runs it had by then is luck.
-  void interrupt() {
-    ResultsPage& page = window().results();
-    page.start(a_[0].toULongLong(), "1y", 1);
-    EXPECT_TRUE(wait_for([&] { return page.result() != nullptr; }));
+  /// Stops a simulation at its first result. Omits the estimates, because the run count varies.
+  void interrupt_simulation() {
+    ResultsPage& page = window().results_page();
+    page.start(args_[0].toULongLong(), "1y", 1);
+    EXPECT_TRUE(wait_for([&] { return page.raw_result() != nullptr; }));
     window().action("stop")->trigger();
-    EXPECT_TRUE(wait_for([&] { return page.job().state() == RunJob::State::idle; }));
-    out_ += page.poster().words().filter("Interrupted").mid(0, 1);
+    EXPECT_TRUE(wait_for([&] { return page.job().state() == SimulationJob::State::idle; }));
+    output_ += page.summary_page().texts().filter("Interrupted").mid(0, 1);
   }
 
-  /// What can be undone, and done again.
-  void show_steps() {
+  void print_undo_history() {
     QStringList steps;
     const QUndoStack& stack = document().undo_stack();
     for (int i = 0; i < stack.count(); ++i) steps << stack.text(i);
-    add_list(out_, "to undo:", steps.mid(0, stack.index()));
-    if (stack.canRedo()) add_list(out_, "to do again:", steps.mid(stack.index()));
+    append_list(output_, "to undo:", steps.mid(0, stack.index()));
+    if (stack.canRedo()) append_list(output_, "to do again:", steps.mid(stack.index()));
   }
 
-  void export_all() {
-    export_charts(read_ + a_[0], file("charts"), light_theme());
-    const QString svg = bytes(file("charts/topology.svg"));
-    out_ << QString(svg).remove(QRegularExpression("<[^>]*>")).simplified();
+  void export_and_print_charts() {
+    export_charts(input_folder_ + args_[0], file("charts"), light_theme());
+    const QString svg = read_file_bytes(file("charts/topology.svg"));
+    output_ << QString(svg).remove(QRegularExpression("<[^>]*>")).simplified();
     const QDir charts(file("charts"));
-    add_list(out_, "files:", charts.entryList(QDir::Files));
+    append_list(output_, "files:", charts.entryList(QDir::Files));
     for (const QString& name : charts.entryList({"*.csv"})) {
-      const QString data = bytes(charts.filePath(name));
-      add_list(out_, name + ":", data.split("\r\n", Qt::SkipEmptyParts).mid(1), 4);
+      const QString data = read_file_bytes(charts.filePath(name));
+      append_list(output_, name + ":", data.split("\r\n", Qt::SkipEmptyParts).mid(1), 4);
     }
   }
 
-  /// Opens the field of a row: a list of words, or else a line.
-  std::pair<QComboBox*, QLineEdit*> open_field() {
-    QTreeWidget& tree = *window().sheet().tree();
-    window().sheet().commit();
-    tree.setCurrentItem(row(), 1);
-    if (row()->flags().testFlag(Qt::ItemIsEditable)) tree.editItem(row(), 1);
+  /// Opens a property row's editor. Returns it as a combo box or a line edit; the other is null.
+  std::pair<QComboBox*, QLineEdit*> open_property_editor() {
+    QTreeWidget& tree = *window().property_sheet().tree();
+    window().property_sheet().commit();
+    tree.setCurrentItem(property_row(), 1);
+    if (property_row()->flags().testFlag(Qt::ItemIsEditable)) tree.editItem(property_row(), 1);
     QWidget* const field = tree.indexWidget(tree.currentIndex());
     if (field == nullptr) throw std::runtime_error("the row has no field");
     return {qobject_cast<QComboBox*>(field), qobject_cast<QLineEdit*>(field)};
   }
 
-  void offer() {
-    const auto [words, line] = open_field();
-    if (words != nullptr) out_ << seen(*words->view()).join(" | ");
-    if (line != nullptr && line->completer() != nullptr)
-      out_ << seen(*line->completer()->popup()).join(" | ");
-    window().sheet().commit();
+  void print_property_suggestions() {
+    const auto [combo_box, line_edit] = open_property_editor();
+    if (combo_box != nullptr) output_ << describe_widget(*combo_box->view()).join(" | ");
+    if (line_edit != nullptr && line_edit->completer() != nullptr)
+      output_ << describe_widget(*line_edit->completer()->popup()).join(" | ");
+    window().property_sheet().commit();
   }
 
-  /// On the canvas, or in what is named behind it.
+  /// Sends a key sequence to the widget named by the second argument, by default the canvas.
   void press_key() {
-    QWidget& in = a_.size() > 1 ? named<QWidget>(a_[1]) : window().canvas();
-    QTest::keySequence(&in, QKeySequence(a_[0]));
+    QWidget& target = args_.size() > 1 ? find_widget<QWidget>(args_[1]) : window().canvas();
+    QTest::keySequence(&target, QKeySequence(args_[0]));
   }
 
-  /// Into a folder that may be new.
-  void write_file() {
-    const QString path = file(a_[0]);
+  /// Writes the remaining arguments to the file named by the first, creating its folder if needed.
+  void write_file_from_arguments() {
+    const QString path = file(args_[0]);
     QDir().mkpath(QFileInfo(path).path());
-    write(path, a_.mid(1).join(", ").toUtf8());
+    write_file_bytes(path, args_.mid(1).join(", ").toUtf8());
   }
 
-  /// Types into a field of the form, and leaves it open. Of a list of words it chooses one, by the
-  /// length of the text.
-  void begin_to_fill() {
-    const auto [words, line] = open_field();
-    const QString value = a_.mid(1).join(", ");
-    if (line != nullptr) return line->setText(value), line->setModified(true);
-    out_ << "was " + words->currentText();
-    words->setCurrentIndex(static_cast<int>(value.size()) % words->count());
-    Q_EMIT words->activated(words->currentIndex());
+  /// Enters text in a property editor without committing it. In a combo box, selects the entry
+  /// whose index is the text's length, modulo the number of entries.
+  void edit_without_commit() {
+    const auto [combo_box, line_edit] = open_property_editor();
+    const QString value = args_.mid(1).join(", ");
+    if (line_edit != nullptr) return line_edit->setText(value), line_edit->setModified(true);
+    output_ << "was " + combo_box->currentText();
+    combo_box->setCurrentIndex(static_cast<int>(value.size()) % combo_box->count());
+    Q_EMIT combo_box->activated(combo_box->currentIndex());
   }
 
-  std::map<QString, std::function<void()>> commands() {
+  std::map<QString, std::function<void()>> command_handlers() {
     MainWindow& w = window();
     return {
-        {"open", [&] { w.open_copy(read_ + a_[0]); }},
-        {"start", [&] { w.open(read_ + a_[0]); }},
-        {"do", [&] { w.action(a_[0])->trigger(); }},
-        {"select", [&] { w.scene().select(a_); }},
-        {"add", [&] { drop(a_[0], QPointF(a_[1].toInt(), a_[2].toInt())); }},
-        {"link", [&] { drag(border(a_[0]), spot(a_[1])); }},
+        {"open", [&] { w.open_copy(input_folder_ + args_[0]); }},
+        {"start", [&] { w.open(input_folder_ + args_[0]); }},
+        {"do", [&] { w.action(args_[0])->trigger(); }},
+        {"select", [&] { w.scene().select(args_); }},
+        {"add", [&] { drop_from_palette(args_[0], QPointF(args_[1].toInt(), args_[2].toInt())); }},
+        {"link", [&] { drag_on_canvas(link_start_position(args_[0]), scene_position(args_[1])); }},
         {"key", [&] { press_key(); }},
-        {"find", [&] { w.editor().moveCursor(QTextCursor::Start), w.editor().find(a_[0]); }},
-        {"type", [&] { QTest::keyClicks(&w.editor(), a_.join(", ")); }},
-        {"fill", [&] { w.sheet().set_value(row(), a_.mid(1).join(", ")); }},
-        {"begin", [&] { begin_to_fill(); }},
-        {"explain", [&] { w.sheet().tree()->setCurrentItem(row(), 1); }},
-        {"offer", [&] { offer(); }},
-        {"write", [&] { write_file(); }},
-        {"save", [&] { std::ranges::for_each(a_, [&](auto& name) { w.save_as(file(name)); }); }},
-        {"import", [&] { w.import_from(read_ + a_[0]); }},
+        {"find", [&] { w.editor().moveCursor(QTextCursor::Start), w.editor().find(args_[0]); }},
+        {"type", [&] { QTest::keyClicks(&w.editor(), args_.join(", ")); }},
+        {"fill", [&] { w.property_sheet().set_value(property_row(), args_.mid(1).join(", ")); }},
+        {"begin", [&] { edit_without_commit(); }},
+        {"explain", [&] { w.property_sheet().tree()->setCurrentItem(property_row(), 1); }},
+        {"offer", [&] { print_property_suggestions(); }},
+        {"write", [&] { write_file_from_arguments(); }},
+        {"save", [&] { std::ranges::for_each(args_, [&](auto& name) { w.save_as(file(name)); }); }},
+        {"import", [&] { w.import_config(input_folder_ + args_[0]); }},
         {"recover", [&] { w.offer_recoveries(); }},
-        {"beside", [&] { other_.type(utf8(a_[0])), other_kept_.keep_now(); }},
-        {"see", [&] { see(named<QWidget>(a_[0])); }},
-        {"press", [&] { named<QAbstractButton>(a_[0]).click(); }},
+        {"beside",
+         [&] {
+           other_document_.set_typed_text(to_utf8(args_[0])), other_recovery_.save_snapshot();
+         }},
+        {"see", [&] { print_changes(find_widget<QWidget>(args_[0])); }},
+        {"press", [&] { find_widget<QAbstractButton>(args_[0]).click(); }},
         {"enter",
          [&] {
-           auto& field = named<QWidget>(a_[0]);
-           field.metaObject()->userProperty().write(&field, a_[1]);
+           auto& field = find_widget<QWidget>(args_[0]);
+           field.metaObject()->userProperty().write(&field, args_[1]);
          }},
-        {"pick", [&] { pick_row(); }},
+        {"pick", [&] { select_view_row(); }},
         {"look",
          [&] {
-           for (const QString& name : a_) look(name);
+           for (const QString& name : args_) print_detailed_changes(name);
          }},
-        {"push", [&] { visible<QAbstractButton>().click(); }},
+        {"push", [&] { visible_descendant<QAbstractButton>().click(); }},
         {"choose",
          [&] {
-           auto& box = visible<QComboBox>();
-           box.setCurrentIndex(a_[2].toInt() % std::max(1, box.count()));
+           auto& box = visible_descendant<QComboBox>();
+           box.setCurrentIndex(args_[2].toInt() % std::max(1, box.count()));
          }},
         {"chart",
          [&] {
-           ask_at(visible<ChartView>().viewport(), {9, 9});
+           send_context_menu_event(visible_descendant<ChartView>().viewport(), {9, 9});
          }},
         {"drag",
          [&] {
-           drag(
-               spot(a_[0]), spot(a_[1]), [&] { look("canvas"); }, held(2));
+           drag_on_canvas(
+               scene_position(args_[0]), scene_position(args_[1]),
+               [&] { print_detailed_changes("canvas"); }, modifiers_argument(2));
          }},
         {"twice", [&] { QTest::mouseDClick(w.canvas().viewport(), Qt::LeftButton); }},
         {"wheel",
          [&] {
-           turn_wheel(w.canvas().viewport(), {9, 9}, a_[0].toInt(), held(1));
+           send_wheel_event(w.canvas().viewport(), {9, 9}, args_[0].toInt(), modifiers_argument(1));
          }},
-        {"size", [&] { named<QWidget>(a_[0]).setFixedSize(a_[1].toInt(), a_[2].toInt()); }},
-        {"tap", [&] { Q_EMIT w.sheet().tree()->itemClicked(row(), a_[1].toInt()); }},
-        {"unpainted", [&] { w.setUpdatesEnabled(false); }},  // saves time; "look" paints for itself
-        {"commit", [&] { w.sheet().commit(); }},
-        {"tips", [&] { show_tips(); }},
-        {"wait", [&] { now_ms_ += a_[0].toInt(); }},
-        {"clip", [&] { QApplication::clipboard()->setText(bytes(read_ + a_[0])); }},
-        {"clipboard", [&] { out_ += QApplication::clipboard()->text().split('\n'); }},
-        {"point", [&] { point_at_timeline(); }},
-        {"interrupt", [&] { interrupt(); }},
-        {"seek", [&] { w.playback().seek(a_[0].toDouble()); }},
-        {"fail", [&] { w.playback().fail(a_[0]); }},
-        {"mend", [&] { w.playback().mend(a_[0]); }},
-        {"part", [&] { w.playback().part(a_[0], a_.value(1)); }},
-        {"menu", [&] { out_ += seen(*w.playback().menu_for(a_[0])); }},
-        {"studies", [&] { show_studies(); }},
-        {"export", [&] { export_all(); }},
-        {"move", [&] { move_part(); }},
-        {"click", [&] { drag(spot(a_[0]), spot(a_[0])); }},
-        {"ask", [&] { ask_about_row(); }},
-        {"hurry", [&] { hurry(); }},
-        {"steps", [&] { show_steps(); }},
-        {"text", [&] { out_ += text(document().text()).split('\n', Qt::SkipEmptyParts); }},
-        {"ask-about", [&] { ask_on_canvas(); }},
-        {"lesson", [&] { w.begin_lesson(read_ + a_[0]); }},
-        {"activate", [&] { Q_EMIT w.sheet().tree()->itemActivated(row(), 0); }},
+        {"size",
+         [&] { find_widget<QWidget>(args_[0]).setFixedSize(args_[1].toInt(), args_[2].toInt()); }},
+        {"tap",
+         [&] { Q_EMIT w.property_sheet().tree()->itemClicked(property_row(), args_[1].toInt()); }},
+        {"unpainted", [&] { w.setUpdatesEnabled(false); }},  // faster; "look" still paints
+        {"commit", [&] { w.property_sheet().commit(); }},
+        {"tips", [&] { print_editor_tooltips(); }},
+        {"wait", [&] { now_ms_ += args_[0].toInt(); }},
+        {"clip",
+         [&] { QApplication::clipboard()->setText(read_file_bytes(input_folder_ + args_[0])); }},
+        {"clipboard", [&] { output_ += QApplication::clipboard()->text().split('\n'); }},
+        {"point", [&] { click_or_zoom_timeline(); }},
+        {"interrupt", [&] { interrupt_simulation(); }},
+        {"seek", [&] { w.playback_panel().seek(args_[0].toDouble()); }},
+        {"fail", [&] { w.playback_panel().inject_failure(args_[0]); }},
+        {"mend", [&] { w.playback_panel().repair(args_[0]); }},
+        {"part", [&] { w.playback_panel().partition(args_[0], args_.value(1)); }},
+        {"menu",
+         [&] { output_ += describe_widget(*w.playback_panel().make_context_menu(args_[0])); }},
+        {"studies", [&] { print_sample_study_charts(); }},
+        {"export", [&] { export_and_print_charts(); }},
+        {"move", [&] { move_component(); }},
+        {"click", [&] { drag_on_canvas(scene_position(args_[0]), scene_position(args_[0])); }},
+        {"ask", [&] { open_row_context_menu(); }},
+        {"hurry", [&] { type_until_recovery_snapshot(); }},
+        {"steps", [&] { print_undo_history(); }},
+        {"text", [&] { output_ += to_qstring(document().text()).split('\n', Qt::SkipEmptyParts); }},
+        {"ask-about", [&] { open_canvas_context_menu(); }},
+        {"lesson", [&] { w.begin_lesson(input_folder_ + args_[0]); }},
+        {"activate", [&] { Q_EMIT w.property_sheet().tree()->itemActivated(property_row(), 0); }},
     };
   }
 
-  void show_studies() {
+  void print_sample_study_charts() {
     ChartView view;
-    const auto near = [](double x) { return Estimate{x, 0.8 * x, 1.3 * x}; };
-    view.show_chart(pareto_chart(
-        {{900, near(7200)}, {1500, near(600), true}, {2600, near(0), true, true}}, "EUR", {}));
-    out_ += seen(view);
-    view.show_chart(tornado_chart({{"repair", {"1h", near(-2e-5)}, {"16h", near(9e-5)}},
-                                   {"price", {"low", near(0)}, {"high", near(1e-6)}}},
-                                  {}));
-    out_ += seen(view);
+    const auto estimate_around = [](double x) { return Estimate{x, 0.8 * x, 1.3 * x}; };
+    view.show_chart(make_pareto_chart({{900, estimate_around(7200)},
+                                       {1500, estimate_around(600), true},
+                                       {2600, estimate_around(0), true, true}},
+                                      "EUR", {}));
+    output_ += describe_widget(view);
+    view.show_chart(make_tornado_chart(
+        {{"repair", {"1h", estimate_around(-2e-5)}, {"16h", estimate_around(9e-5)}},
+         {"price", {"low", estimate_around(0)}, {"high", estimate_around(1e-6)}}},
+        {}));
+    output_ += describe_widget(view);
   }
 
-  void answer() {
+  void answer_menu_or_dialog() {
     if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
-      out_ << "menu: " + seen(*menu).join(" | ");
-      const QString by = answers_.isEmpty() ? QString() : answers_.takeFirst();
+      output_ << "menu: " + describe_widget(*menu).join(" | ");
+      const QString reply = answers_.isEmpty() ? QString() : answers_.takeFirst();
       menu->close();
-      dialogs_.start();  // a timer is silent within its own call, and the entry may open a dialog
+      // The entry may open a dialog, and a timer cannot fire in its own slot unless restarted.
+      dialog_timer_.start();
       for (QAction* action : menu->actions()) {
-        if (action->text().remove('&') == by) action->trigger();
+        if (action->text().remove('&') == reply) action->trigger();
       }
-      if (by.startsWith('%')) counted(menu->actions(), by.mid(1))->trigger();
+      if (reply.startsWith('%')) element_modulo(menu->actions(), reply.mid(1))->trigger();
       return;
     }
-    auto* asks = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-    if (asks == nullptr) return;
-    QString by = answers_.isEmpty() ? QString() : answers_.takeFirst();
-    if (auto* files = qobject_cast<QFileDialog*>(asks)) {
-      out_ << "asked for a file: " + files->windowTitle();
-      if (by.isEmpty()) return files->reject();
-      files->selectFile(file(by));
-      QMetaObject::invokeMethod(files, "accept", Qt::QueuedConnection);  // it may ask, too
+    auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+    if (dialog == nullptr) return;
+    QString reply = answers_.isEmpty() ? QString() : answers_.takeFirst();
+    if (auto* file_dialog = qobject_cast<QFileDialog*>(dialog)) {
+      output_ << "asked for a file: " + file_dialog->windowTitle();
+      if (reply.isEmpty()) return file_dialog->reject();
+      file_dialog->selectFile(file(reply));
+      QMetaObject::invokeMethod(file_dialog, "accept", Qt::QueuedConnection);  // may open a dialog
       return;
     }
-    out_ << "asked: " + seen(*asks).join(" ");
-    auto* field = qobject_cast<QInputDialog*>(asks);
-    if (field != nullptr) field->setTextValue(std::exchange(by, "OK"));
-    for (QAbstractButton* button : asks->findChildren<QAbstractButton*>()) {
-      if (button->text().remove('&') == by) return button->click();
+    output_ << "asked: " + describe_widget(*dialog).join(" ");
+    auto* input_dialog = qobject_cast<QInputDialog*>(dialog);
+    if (input_dialog != nullptr) input_dialog->setTextValue(std::exchange(reply, "OK"));
+    for (QAbstractButton* button : dialog->findChildren<QAbstractButton*>()) {
+      if (button->text().remove('&') == reply) return button->click();
     }
-    asks->reject();
+    dialog->reject();
   }
 
-  /// What must hold after each command: the text beside the drawing is that of the document, the
-  /// drawing is as if it were made anew, and an unchanged file says what the document says.
-  void compare(bool changed) {
-    const QString now = text(document().text());
-    QString beside = window().editor().document()->toRawText();
-    beside.replace(QChar::ParagraphSeparator, '\n');
-    if (beside != now) out_ << "the text beside the drawing is another:" << difference(now, beside);
-    if (changed) {
-      const CanvasScene anew(document());
-      const QStringList places = places_in(window().scene());
-      // Which stacks are open is the window's own.
-      const bool folds = std::ranges::any_of(anew.table().rows, &Table::Row::folds);
-      for (const QString& thing : places_in(anew)) {
-        if (!folds && !places.contains(thing)) out_ << "not drawn: " + thing;
+  /// Prints any violated invariant: the YAML editor must match the document, the canvas must match
+  /// a freshly built one, and the file on disk must match an unmodified document.
+  void check_invariants(bool text_changed) {
+    const QString document_text = to_qstring(document().text());
+    QString editor_text = window().editor().document()->toRawText();
+    editor_text.replace(QChar::ParagraphSeparator, '\n');
+    if (editor_text != document_text)
+      output_ << "the text beside the drawing is another:"
+              << diff_lines(document_text, editor_text);
+    if (text_changed) {
+      const CanvasScene fresh_scene(document());
+      const QStringList drawn_items = describe_scene_items(window().scene());
+      // A fresh scene does not know which stacks the window has expanded, so skip scenes with any.
+      const bool has_stacks =
+          std::ranges::any_of(fresh_scene.table_layout().rows, &TableLayout::Row::is_collapsible);
+      for (const QString& item : describe_scene_items(fresh_scene)) {
+        if (!has_stacks && !drawn_items.contains(item)) output_ << "not drawn: " + item;
       }
     }
-    if (document().path().isEmpty() || document().is_changed()) return;
-    if (document().is_changed_outside()) return;
-    QString there = QString::fromUtf8(bytes(document().path()));
-    const QString ends = there.contains("\r\n") ? "\\r\\n" : "\\n";
-    if (ends != std::exchange(ends_, ends)) out_ << "lines of the file end in " + ends;
-    if (there.remove('\r') != now) out_ << "the file is another:" << difference(now, there);
+    if (document().path().isEmpty() || document().is_modified()) return;
+    if (document().is_modified_on_disk()) return;
+    QString file_text = QString::fromUtf8(read_file_bytes(document().path()));
+    const QString line_ending = file_text.contains("\r\n") ? "\\r\\n" : "\\n";
+    if (line_ending != std::exchange(line_ending_, line_ending))
+      output_ << "lines of the file end in " + line_ending;
+    if (file_text.remove('\r') != document_text)
+      output_ << "the file is another:" << diff_lines(document_text, file_text);
   }
 
-  /// Layouts, deletions and the focus after a dialog come in later rounds of the event loop.
-  void take_rounds() {
+  /// Runs the event loop a few times, because layout, deletion and focus changes are deferred.
+  void process_deferred_events() {
     if (window().isVisible() && !window().isActiveWindow()) window().activateWindow();
     constexpr int kRounds = 4;
     for (int round = 0; round < kRounds; ++round) {
@@ -513,53 +542,56 @@ class Driver final : public Window {
     }
   }
 
-  QString without_paths(QString words) const { return words.replace(home_, "~").remove(read_); }
+  QString without_paths(QString text) const {
+    return text.replace(home_, "~").remove(input_folder_);
+  }
 
-  QString read_;  ///< the folder of the topologies
-  QTimer dialogs_;
-  qint64 now_ms_ = 0;  ///< the document's clock moves by the command "wait" alone
-  QStringList a_;      ///< of the command
-  QStringList out_;
+  QString input_folder_;  ///< holds the files that commands open
+  QTimer dialog_timer_;
+  qint64 now_ms_ = 0;  ///< the document's clock; only the "wait" command advances it
+  QStringList args_;   ///< arguments of the current command
+  QStringList output_;
   QStringList answers_;
-  std::map<QString, QStringList> seen_;
-  QString ends_ = "\\n";  ///< of the lines of the file that was open last
-  Document other_;        ///< of another window
-  Recovery other_kept_{other_, file("recovery")};
+  std::map<QString, QStringList> last_printed_;
+  QString line_ending_ = "\\n";  ///< of the file last checked on disk
+  Document other_document_;      ///< simulates a second window
+  Recovery other_recovery_{other_document_, file("recovery")};
 };
 
-QString Driver::said(const QString& line) {
+QString Driver::run_line(const QString& line) {
   MainWindow& w = window();
   auto* status = w.statusBar()->findChild<QLabel*>("said");
   const auto title = [&] { return w.windowTitle().remove(w.isWindowModified() ? "?" : "[*]"); };
   const QString title_before = title();
-  const QString before = text(document().text());
+  const QString before = to_qstring(document().text());
   answers_ = line.section(" ? ", 1).split(" ? ", Qt::SkipEmptyParts);
-  out_.clear();
+  output_.clear();
   status->clear();
-  for (const QString& command : line.section(" ? ", 0, 0).split(" && ")) perform(command);
+  for (const QString& command : line.section(" ? ", 0, 0).split(" && ")) run_command(command);
   EXPECT_TRUE(wait_for([&] {
     QTest::qWait(1);
     return !w.is_busy() && QApplication::activePopupWidget() == nullptr &&
            QApplication::activeModalWidget() == nullptr &&
-           !(status->text() + w.results().exact_note()).endsWith("…");
+           !(status->text() + w.results_page().exact_note()).endsWith("…");
   }));
-  take_rounds();
-  if (title() != title_before) out_ << title();
-  if (!status->text().isEmpty()) out_ << "said: " + status->text();
-  if (document().undo_stack().count() > 0) out_ += difference(before, text(document().text()));
-  compare(before != text(document().text()));
-  QString all = "\n  " + out_.join("\n  ");
-  static const QRegularExpression when(", of [^?]*(?=\\. Take)");
-  all = without_paths(all.remove(when)).replace(QChar(0xA0), ' ');
-  all.remove(QChar(0x200B));
-  return out_.isEmpty() ? QString() : all;
+  process_deferred_events();
+  if (title() != title_before) output_ << title();
+  if (!status->text().isEmpty()) output_ << "said: " + status->text();
+  if (document().undo_stack().count() > 0)
+    output_ += diff_lines(before, to_qstring(document().text()));
+  check_invariants(before != to_qstring(document().text()));
+  QString report = "\n  " + output_.join("\n  ");
+  static const QRegularExpression snapshot_time(", of [^?]*(?=\\. Take)");
+  report = without_paths(report.remove(snapshot_time)).replace(QChar(0xA0), ' ');
+  report.remove(QChar(0x200B));
+  return output_.isEmpty() ? QString() : report;
 }
 
 }  // namespace
 
-std::function<QString(const QString&)> driven_window(const Folders& folders) {
+std::function<QString(const QString&)> make_window_driver(const DriverFolders& folders) {
   return [driver = std::make_shared<Driver>(folders)](const QString& line) {
-    return driver->said(line);
+    return driver->run_line(line);
   };
 }
 

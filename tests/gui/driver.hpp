@@ -1,4 +1,4 @@
-// Drives the real window by lines of commands, and tells what the window shows, says and asks.
+// Drives the real main window with text commands, and reports its output and dialogs as text.
 #pragma once
 
 #include <functional>
@@ -7,18 +7,18 @@
 
 namespace nines::gui::test {
 
-struct Folders {
-  QString read;     ///< of the files that commands open; ends in a slash
-  QString written;  ///< of settings and saved files; empty: a temporary folder
+struct DriverFolders {
+  QString input;   ///< holds the files that commands open; must end in a slash
+  QString output;  ///< receives settings and saved files; empty: a temporary folder
 };
 
-/// Opens a window. The function takes a line, and returns indented lines about what followed.
-/// A line is "select web-1, part%3 && do rename ? front": commands with their arguments, which run
-/// before the window handles any event, then the answers to dialogs and menus. "part%3" is the
-/// fourth part, modulo the number of parts; "%3" as an answer is the fourth entry of a menu.
-std::function<QString(const QString&)> driven_window(const Folders& folders);
+/// Opens a window, and returns a function that runs a script line and returns its indented output.
+/// A line such as "select web-1, part%3 && do rename ? front" has commands, which all run before
+/// the window handles any event, then answers to dialogs and menus. "part%3" is the component at
+/// index 3, modulo the number of components; the answer "%3" is the menu entry at index 3.
+std::function<QString(const QString&)> make_window_driver(const DriverFolders& folders);
 
-/// Lines that only one of two texts has, below the command that they belong to.
-QStringList difference(const QString& before, const QString& after);
+/// Returns the lines that differ ("-" or "+"), each hunk headed by the "$ command" it belongs to.
+QStringList diff_lines(const QString& before, const QString& after);
 
 }  // namespace nines::gui::test

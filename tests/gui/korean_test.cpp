@@ -1,4 +1,4 @@
-// The front end in Korean: every text is there, and no English is left on the screen.
+// Tests the Korean GUI: every text has a translation, and no English remains on the screen.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -14,12 +14,12 @@
 #include <QTimer>
 #include <QXmlStreamReader>
 
-#include "gui/start/library_view.hpp"
+#include "gui/start/library_preview.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/phrases.hpp"
-#include "gui/style/words.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "tests/gui/window.hpp"
-#include "tests/places.hpp"
+#include "tests/paths.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/check.hpp"
 
@@ -28,17 +28,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
-class Korean : public Window {
+class Korean : public MainWindowTest {
  protected:
   void SetUp() override {
-    Window::SetUp();
+    MainWindowTest::SetUp();
     window().set_language("ko");
   }
   void TearDown() override { window().set_language("en"); }
 };
 
-/// Source texts of a .ts file that have no finished translation.
-std::vector<std::string> unfinished(const QString& path, std::size_t& all) {
+/// Returns the untranslated source texts of a .ts file, and adds the number of texts to `total`.
+std::vector<std::string> untranslated_sources(const QString& path, std::size_t& total) {
   std::vector<std::string> out;
   QFile file(path);
   EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << path.toStdString();
@@ -49,7 +49,7 @@ std::vector<std::string> unfinished(const QString& path, std::size_t& all) {
     if (!xml.isStartElement()) continue;
     if (xml.name() == QLatin1String("source")) {
       source = xml.readElementText();
-      ++all;
+      ++total;
     } else if (xml.name() == QLatin1String("translation")) {
       const QString type = xml.attributes().value("type").toString();
       const QString text = xml.readElementText(QXmlStreamReader::IncludeChildElements).trimmed();
@@ -62,39 +62,41 @@ std::vector<std::string> unfinished(const QString& path, std::size_t& all) {
   return out;
 }
 
-TEST_F(Korean, HasEveryTextOfTheWindow) {
+TEST_F(Korean, TranslationFilesAreComplete) {
   for (const char* name : {"nines_ko.ts", "library_ko.ts"}) {
-    std::size_t all = 0;
-    const auto missing = unfinished(
-        QString::fromStdString(nines::test::source_path("gui/translations/")) + name, all);
-    EXPECT_GT(all, 50u) << name;
-    EXPECT_TRUE(missing.empty()) << name << ": " << missing.size() << " of " << all
+    std::size_t total = 0;
+    const auto missing = untranslated_sources(
+        QString::fromStdString(nines::test::source_path("gui/translations/")) + name, total);
+    EXPECT_GT(total, 50u) << name;
+    EXPECT_TRUE(missing.empty()) << name << ": " << missing.size() << " of " << total
                                  << " are missing, the first is: " << missing.front();
   }
 }
 
-/// All that declarations say to a person.
-void gather(const Record& record, std::set<const Record*>& seen, std::set<std::string>& out) {
-  for (const Parameter& p : record.parameters) {
-    if (!p.later.empty()) continue;
+/// Collects the help, expected-value and default-source texts of a schema and its nested schemas.
+void collect_schema_texts(const MapSchema& schema, std::set<const MapSchema*>& visited,
+                          std::set<std::string>& out) {
+  for (const Parameter& p : schema.parameters) {
+    if (!p.missing_feature.empty()) continue;
     out.insert(p.help);
-    out.insert(expected_of(p));
+    out.insert(describe_expected(p));
     if (!p.default_source.empty()) out.insert(p.default_source);
-    if (p.record && seen.insert(p.record.get()).second) gather(*p.record, seen, out);
+    if (p.schema && visited.insert(p.schema.get()).second)
+      collect_schema_texts(*p.schema, visited, out);
   }
 }
 
-TEST_F(Korean, HasWhatDeclarationsSay) {
-  std::set<std::string> said;
-  std::set<const Record*> seen;
-  gather(document_record(), seen, said);
-  for (const Kind& kind : all_kinds()) {
-    said.insert({kind.record.name, kind.record.help});
-    gather(kind.record, seen, said);
+TEST_F(Korean, TranslatesEverySchemaText) {
+  std::set<std::string> schema_texts;
+  std::set<const MapSchema*> visited;
+  collect_schema_texts(document_schema(), visited, schema_texts);
+  for (const ComponentKind& kind : all_kinds()) {
+    schema_texts.insert({kind.schema.name, kind.schema.help});
+    collect_schema_texts(kind.schema, visited, schema_texts);
   }
   for (const Policy& policy : all_policies()) {
-    said.insert({policy.record.name, policy.record.help});
-    gather(policy.record, seen, said);
+    schema_texts.insert({policy.schema.name, policy.schema.help});
+    collect_schema_texts(policy.schema, visited, schema_texts);
   }
   QFile file(QString::fromStdString(nines::test::source_path("gui/translations/library_ko.ts")));
   ASSERT_TRUE(file.open(QIODevice::ReadOnly));
@@ -105,102 +107,105 @@ TEST_F(Korean, HasWhatDeclarationsSay) {
       sources.insert(xml.readElementText().toStdString());
     }
   }
-  EXPECT_GT(said.size(), 300u);
-  for (const std::string& sentence : said) {
+  EXPECT_GT(schema_texts.size(), 300u);
+  for (const std::string& sentence : schema_texts) {
     EXPECT_EQ(sources.count(sentence), 1u) << "no Korean for: " << sentence;
   }
 }
 
-TEST_F(Korean, TellsEveryStory) {
+TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
   window().set_language("ko");
-  // Every sentence that playing back the library tells.
+  // Collect the format strings of the trace lines from playing back each library topology.
   std::set<std::string> patterns;
   for (const std::string& name : library_names()) {
-    Loaded loaded = load_topology_file(library_path(name));
+    LoadResult loaded = load_topology_file(library_path(name));
     Playback playback(*loaded.topology, 1, 0, 3 * kYear_s);
     for (int i = 0; i < 400 && playback.step(); ++i) {
     }
-    for (const StoryLine& line : playback.story()) {
-      if (!line.pattern.empty()) patterns.insert(line.pattern);
-      for (const StoryLine::Argument& a : line.arguments) {
+    for (const TraceLine& line : playback.trace()) {
+      if (!line.format_string.empty()) patterns.insert(line.format_string);
+      for (const TraceLine::Argument& a : line.arguments) {
         const QString word = QCoreApplication::translate("Story", a.text.c_str());
-        if (word != text(a.text)) continue;
-        EXPECT_TRUE(!word.contains(' ') || phrase(word)) << a.text;
+        if (word != to_qstring(a.text)) continue;
+        EXPECT_TRUE(!word.contains(' ') || translate_phrase(word)) << a.text;
       }
     }
   }
   EXPECT_GT(patterns.size(), 10u);
   for (const std::string& pattern : patterns) {
     if (pattern == "{}" || pattern == "{}: {}") continue;
-    const QString said = QCoreApplication::translate("Story", pattern.c_str());
-    EXPECT_NE(said.toStdString(), pattern);
+    const QString translated = QCoreApplication::translate("Story", pattern.c_str());
+    EXPECT_NE(translated.toStdString(), pattern);
   }
   for (const std::string& name : library_names()) {
-    const LibraryText in_korean = library_text(QString::fromStdString(name));
+    const LibraryDescription in_korean = read_library_description(QString::fromStdString(name));
     window().set_language("en");
-    const LibraryText in_english = library_text(QString::fromStdString(name));
+    const LibraryDescription in_english = read_library_description(QString::fromStdString(name));
     window().set_language("ko");
     EXPECT_NE(in_korean.title.toStdString(), in_english.title.toStdString()) << name;
-    EXPECT_TRUE(in_korean.about != in_english.about) << name;
+    EXPECT_TRUE(in_korean.description != in_english.description) << name;
   }
 }
 
-TEST_F(Korean, AsksAboutChangesInWordsThatSayWhatHappens) {
+TEST_F(Korean, UnsavedChangesDialogLabelsDiscardAsDontSave) {
   MainWindow fresh(file("fresh"));
   fresh.set_language("ko");
-  QTest::qWait(50);  // until everybody has heard of it
-  QString said;
+  QTest::qWait(50);  // let the language change reach every widget
+  QString button_text;
   QTimer::singleShot(0, &fresh, [&] {
     auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
     ASSERT_NE(box, nullptr);
-    said = box->button(QMessageBox::Discard)->text();
+    button_text = box->button(QMessageBox::Discard)->text();
     box->button(QMessageBox::Discard)->click();
   });
-  EXPECT_EQ(fresh.ask_about_changes(), MainWindow::Answer::discard);
-  EXPECT_EQ(said.toStdString(), "저장 안 함");
+  EXPECT_EQ(fresh.ask_about_changes(), MainWindow::SaveChoice::discard);
+  EXPECT_EQ(button_text.toStdString(), "저장 안 함");
 }
 
-/// All that is wrong with the files that the reader refuses, and all that it warns of.
-TEST_F(Korean, SaysEveryProblem) {
-  std::size_t all = 0;
-  std::set<std::string> unknown;
+/// Covers every error, warning and hint that the files in tests/topologies/bad produce.
+TEST_F(Korean, TranslatesEveryDiagnostic) {
+  std::size_t total = 0;
+  std::set<std::string> untranslated;
   for (const auto& entry :
        fs::directory_iterator(nines::test::source_path("tests/topologies/bad"))) {
     if (entry.path().extension() != ".yaml") continue;
-    const Loaded loaded = load_topology_file(entry.path().string());
-    for (const Diagnostic& d : loaded.problems()) {
-      for (const std::string& said : {d.message, d.hint}) {
-        ++all;
-        if (!said.empty() && told(said) == text(said)) unknown.insert(said);
+    const LoadResult loaded = load_topology_file(entry.path().string());
+    for (const Diagnostic& d : loaded.errors_or_warnings()) {
+      for (const std::string& message : {d.message, d.hint}) {
+        ++total;
+        if (!message.empty() && translate_message(message) == to_qstring(message))
+          untranslated.insert(message);
       }
     }
   }
-  EXPECT_GT(all, 800U);
-  for (const std::string& said : unknown) ADD_FAILURE() << "no Korean for: " << said;
+  EXPECT_GT(total, 800U);
+  for (const std::string& message : untranslated) ADD_FAILURE() << "no Korean for: " << message;
 }
 
-TEST_F(Korean, SaysWhyAPointIsSingle) {
-  std::set<std::string> said;
+TEST_F(Korean, TranslatesReasonsForSinglePointsOfFailure) {
+  std::set<std::string> reasons;
   for (const std::string& name : library_names()) {
-    const Loaded loaded = load_topology_file(library_path(name));
-    const Structure structure = structure_of(*loaded.topology, 0, {});
-    for (const SinglePoint& point : structure.single_points) said.insert(point.why);
-    said.insert(structure.not_seen.begin(), structure.not_seen.end());
-    said.insert(structure.no_probability.begin(), structure.no_probability.end());
+    const LoadResult loaded = load_topology_file(library_path(name));
+    const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
+    for (const Spof& spof : structure.spofs) reasons.insert(spof.reason);
+    reasons.insert(structure.ignored_causes.begin(), structure.ignored_causes.end());
+    reasons.insert(structure.no_probability_reasons.begin(),
+                   structure.no_probability_reasons.end());
   }
-  EXPECT_GT(said.size(), 20U);
-  for (const std::string& why : said) EXPECT_NE(told(why), text(why)) << why;
-  EXPECT_EQ(told("'web' is left with 0 of the 1 member that it needs").toStdString(),
+  EXPECT_GT(reasons.size(), 20U);
+  for (const std::string& reason : reasons)
+    EXPECT_NE(translate_message(reason), to_qstring(reason)) << reason;
+  EXPECT_EQ(translate_message("'web' is left with 0 of the 1 member that it needs").toStdString(),
             "'web'에 필요한 1개 가운데 0개만 남습니다");
 }
 
-/// Words that Koreans in this field would not use, and those that they do.
-TEST_F(Korean, HasTheWordsOfTheField) {
-  std::string all;
+/// korean_terms.txt pairs a wrong term, which must not occur, with the standard one, which must.
+TEST_F(Korean, UsesStandardTechnicalTerms) {
+  std::string korean_text;
   for (const char* folder : {"gui/translations", "studies/lessons/ko", "studies/report/lesson"}) {
     for (const auto& entry : fs::directory_iterator(nines::test::source_path(folder))) {
       std::ifstream in(entry.path());
-      all += std::string(std::istreambuf_iterator<char>(in), {});
+      korean_text += std::string(std::istreambuf_iterator<char>(in), {});
     }
   }
   std::ifstream terms(nines::test::source_path("tests/gui/korean_terms.txt"));
@@ -209,14 +214,14 @@ TEST_F(Korean, HasTheWordsOfTheField) {
     const std::size_t tab = line.find('\t');
     if (line.starts_with('#') || tab == std::string::npos) continue;
     ++count;
-    EXPECT_EQ(all.find(line.substr(0, tab)), std::string::npos) << line;
-    EXPECT_NE(all.find(line.substr(tab + 1)), std::string::npos) << line;
+    EXPECT_EQ(korean_text.find(line.substr(0, tab)), std::string::npos) << line;
+    EXPECT_NE(korean_text.find(line.substr(tab + 1)), std::string::npos) << line;
   }
   EXPECT_GT(count, 80);
 }
 
-TEST_F(Korean, PutsTheParticleThatIsHeard) {
-  for (const auto& [said, right] :
+TEST_F(Korean, ChoosesParticlesByThePrecedingSound) {
+  for (const auto& [unresolved, expected] :
        std::vector<std::pair<const char*, const char*>>{{"'db-1'은(는)", "'db-1'은"},
                                                         {"'db-2'이(가)", "'db-2'가"},
                                                         {"0.02 %은(는)", "0.02 %는"},
@@ -226,111 +231,116 @@ TEST_F(Korean, PutsTheParticleThatIsHeard) {
                                                         {"users와(과)", "users와"},
                                                         {"서울(으)로", "서울로"},
                                                         {"부산(으)로", "부산으로"}}) {
-    EXPECT_EQ(with_particles(QString::fromUtf8(said)).toStdString(), right);
+    EXPECT_EQ(resolve_particles(QString::fromUtf8(unresolved)).toStdString(), expected);
   }
-  // Numbers by their last digit, as it is read: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구.
+  // After a number, the sound of its last digit decides: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구.
   QString digits;
   for (int n = 10; n < 20; ++n) digits += QString::fromUtf8("%1은(는) %1(으)로 ").arg(n);
-  EXPECT_EQ(with_particles(digits).toStdString(),
+  EXPECT_EQ(resolve_particles(digits).toStdString(),
             "10은 10으로 11은 11로 12는 12로 13은 13으로 14는 14로 "
             "15는 15로 16은 16으로 17은 17로 18은 18로 19는 19로 ");
 }
 
-/// What a person can read of a window, but what is typed into it.
-QStringList texts_of(const QWidget& window) {
-  QStringList all;
+/// Returns all user-visible texts of a window, except the contents of input fields.
+QStringList user_visible_texts(const QWidget& window) {
+  QStringList texts;
   for (const QWidget* w : window.findChildren<QWidget*>()) {
-    if (qobject_cast<const QTabBar*>(w->parentWidget()) != nullptr) continue;  // Qt's own buttons
-    all << w->toolTip() << w->accessibleName();
-    all << w->accessibleDescription().split('\n');
-    if (const auto* label = qobject_cast<const QLabel*>(w)) all << label->text();
-    if (const auto* button = qobject_cast<const QAbstractButton*>(w)) all << button->text();
-    if (const auto* browser = qobject_cast<const QTextBrowser*>(w)) all << browser->toPlainText();
+    if (qobject_cast<const QTabBar*>(w->parentWidget()) != nullptr)
+      continue;  // Qt's scroll buttons
+    texts << w->toolTip() << w->accessibleName();
+    texts << w->accessibleDescription().split('\n');
+    if (const auto* label = qobject_cast<const QLabel*>(w)) texts << label->text();
+    if (const auto* button = qobject_cast<const QAbstractButton*>(w)) texts << button->text();
+    if (const auto* browser = qobject_cast<const QTextBrowser*>(w)) texts << browser->toPlainText();
     if (const auto* tabs = qobject_cast<const QTabBar*>(w)) {
-      for (int i = 0; i < tabs->count(); ++i) all << tabs->tabText(i);
+      for (int i = 0; i < tabs->count(); ++i) texts << tabs->tabText(i);
     }
     if (const auto* menu = qobject_cast<const QMenu*>(w)) {
-      all << menu->title();
-      for (const QAction* action : menu->actions()) all << action->text();
+      texts << menu->title();
+      for (const QAction* action : menu->actions()) texts << action->text();
     }
     if (const auto* view = qobject_cast<const QAbstractItemView*>(w)) {
-      // All figures have the names that files have.
+      // The "numbers" table shows the untranslated names that result files use.
       if (view->objectName() == "numbers" || view->model() == nullptr) continue;
       if (qobject_cast<const QHeaderView*>(w) != nullptr)
-        continue;  // they have that of their table
+        continue;  // a header shares its table's model
       for (int row = 0; row < view->model()->rowCount(); ++row) {
         for (int c = 0; c < view->model()->columnCount(); ++c) {
-          const QModelIndex at = view->model()->index(row, c);
-          all << at.data().toString() << at.data(Qt::ToolTipRole).toString();
+          const QModelIndex cell = view->model()->index(row, c);
+          texts << cell.data().toString() << cell.data(Qt::ToolTipRole).toString();
         }
       }
       for (int c = 0; c < view->model()->columnCount(); ++c) {
-        all << view->model()->headerData(c, Qt::Horizontal).toString();
+        texts << view->model()->headerData(c, Qt::Horizontal).toString();
       }
     }
   }
-  return all;
+  return texts;
 }
 
-/// Words of the language and of the topology are the same in every language.
-void gather_words(const Record& record, std::set<const Record*>& seen, std::set<QString>& out) {
-  for (const Parameter& p : record.parameters) {
-    out.insert(text(p.key));
-    out.insert(text(p.default_text));
-    for (const std::string& word : p.words) out.insert(text(word));
-    if (p.record && seen.insert(p.record.get()).second) gather_words(*p.record, seen, out);
+/// Collects a schema's keys, defaults and keywords, which are YAML syntax and never translated.
+void collect_schema_keywords(const MapSchema& schema, std::set<const MapSchema*>& visited,
+                             std::set<QString>& out) {
+  for (const Parameter& p : schema.parameters) {
+    out.insert(to_qstring(p.key));
+    out.insert(to_qstring(p.default_text));
+    for (const std::string& word : p.keywords) out.insert(to_qstring(word));
+    if (p.schema && visited.insert(p.schema.get()).second)
+      collect_schema_keywords(*p.schema, visited, out);
   }
 }
 
 TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   MainWindow& w = window();
-  std::set<QString> same{"nines",  "yaml", "json",  "spof", "esc",        "english",
-                         "korean", "usd",  "eur",   "min",  "kubernetes", "ms",
-                         "ctrl",   "alt",  "shift", "enter"};
-  std::set<const Record*> seen;
-  gather_words(document_record(), seen, same);
-  for (const Kind& kind : all_kinds()) {
-    same.insert(text(kind.record.name));
-    gather_words(kind.record, seen, same);
+  std::set<QString> never_translated{"nines",  "yaml", "json",  "spof", "esc",        "english",
+                                     "korean", "usd",  "eur",   "min",  "kubernetes", "ms",
+                                     "ctrl",   "alt",  "shift", "enter"};
+  std::set<const MapSchema*> visited;
+  collect_schema_keywords(document_schema(), visited, never_translated);
+  for (const ComponentKind& kind : all_kinds()) {
+    never_translated.insert(to_qstring(kind.schema.name));
+    collect_schema_keywords(kind.schema, visited, never_translated);
   }
   for (const Policy& policy : all_policies()) {
-    same.insert(text(policy.record.name));
-    gather_words(policy.record, seen, same);
+    never_translated.insert(to_qstring(policy.schema.name));
+    collect_schema_keywords(policy.schema, visited, never_translated);
   }
   static const QRegularExpression word("[A-Za-z][A-Za-z]+");
-  std::set<QString> known;
-  const auto learn = [&](const QString& words) {
-    for (auto at = word.globalMatch(words); at.hasNext();)
-      known.insert(at.next().captured().toLower());
+  std::set<QString> allowed_words;
+  const auto allow_words_in = [&](const QString& text) {
+    for (auto it = word.globalMatch(text); it.hasNext();)
+      allowed_words.insert(it.next().captured().toLower());
   };
-  for (const QString& words : same) learn(words);
-  w.open_library("web-shop-two-racks");
-  learn(text(document().text()));
-  for (const std::string& name : library_names()) learn(text(name));
-  w.results().start(640, "1y", 1);
-  ASSERT_TRUE(wait_for([&] { return w.results().job().state() == RunJob::State::idle; }));
-  w.structure().start();
-  ASSERT_TRUE(wait_for([&] { return !w.structure().structures().empty(); }));
-  w.compare_page().add_current();
-  w.compare_page().add_current();
+  for (const QString& text : never_translated) allow_words_in(text);
+  w.open_library_topology("web-shop-two-racks");
+  allow_words_in(to_qstring(document().text()));
+  for (const std::string& name : library_names()) allow_words_in(to_qstring(name));
+  w.results_page().start(640, "1y", 1);
+  ASSERT_TRUE(
+      wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+  w.structure_panel().start();
+  ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
+  w.compare_page().add_open_design();
+  w.compare_page().add_open_design();
   w.compare_page().set_runs(1'280);
   w.compare_page().start();
   ASSERT_TRUE(wait_for([&] { return w.compare_page().comparison() != nullptr; }));
-  ASSERT_TRUE(w.playback().begin());
-  for (int i = 0; i < 60; ++i) w.playback().step();
+  ASSERT_TRUE(w.playback_panel().begin_playback());
+  for (int i = 0; i < 60; ++i) w.playback_panel().step_forward();
   QTest::qWait(50);
-  std::set<std::string> left;
-  static const QRegularExpression tags("<[^>]*>|&\\w+;|\\b\\S+[./_]\\S+");
-  for (QString shown : texts_of(w)) {
-    shown.remove(tags);
-    // Names of products, in a sentence of the language.
-    const bool korean = shown.contains(QRegularExpression("[가-힣]"));
-    for (auto at = word.globalMatch(shown); at.hasNext();) {
-      const QString found = at.next().captured();
-      if (!korean && known.count(found.toLower()) == 0) left.insert(shown.toStdString());
+  std::set<std::string> english_texts;
+  static const QRegularExpression markup_and_identifiers("<[^>]*>|&\\w+;|\\b\\S+[./_]\\S+");
+  for (QString shown : user_visible_texts(w)) {
+    shown.remove(markup_and_identifiers);
+    // A Korean sentence may contain English words, such as product names.
+    const bool has_korean = shown.contains(QRegularExpression("[가-힣]"));
+    for (auto it = word.globalMatch(shown); it.hasNext();) {
+      const QString found = it.next().captured();
+      if (!has_korean && allowed_words.count(found.toLower()) == 0)
+        english_texts.insert(shown.toStdString());
     }
   }
-  for (const std::string& shown : left) ADD_FAILURE() << "still English: " << shown;
+  for (const std::string& shown : english_texts) ADD_FAILURE() << "still English: " << shown;
 }
 
 }  // namespace

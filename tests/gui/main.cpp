@@ -1,4 +1,4 @@
-// Tests of the front end need an application; without a display, a platform that has none.
+// Entry point of the GUI tests: creates the QApplication, by default on the offscreen platform.
 #include <QApplication>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -10,11 +10,11 @@
 int main(int argc, char** argv) {
   ::testing::InitGoogleTest(&argc, argv);
   if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-  // Settings and what is kept for a crash: of this process alone, others test at the same time.
+  // Keep settings and crash recovery files private, because test processes run in parallel.
   const QTemporaryDir home;
   qputenv("HOME", home.path().toUtf8());
   QStandardPaths::setTestModeEnabled(true);
   QApplication app(argc, argv);
-  nines::gui::use_style();
+  nines::gui::install_style();
   return RUN_ALL_TESTS();
 }

@@ -5,88 +5,88 @@
 #include <QMessageBox>
 #include <QTest>
 
-#include "gui/style/words.hpp"
-#include "tests/bench/large_topology.hpp"
+#include "gui/style/formatting.hpp"
+#include "tests/bench/rack_network.hpp"
 
 namespace nines::gui::test {
 namespace {
 
-using Look = std::function<void(const QString&)>;
+using ScreenCallback = std::function<void(const QString&)>;
 
 void wait_until_idle(const MainWindow& window) {
   if (!QTest::qWaitFor([&] { return !window.is_busy(); }, 120'000)) qFatal("the window stays busy");
 }
 
-void visit_designs(MainWindow& w, const Look& look) {
-  w.start_new();
-  look("empty");
-  for (const char* part :
+void visit_designs(MainWindow& w, const ScreenCallback& on_screen) {
+  w.new_document();
+  on_screen("empty");
+  for (const char* palette_entry :
        {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack", "rack"})
-    w.canvas().add(part);
+    w.canvas().add_from_palette(palette_entry);
   w.scene().select({"web-2"});
-  look("design");
+  on_screen("design");
   w.scene().select({"db-2"});
   w.canvas().remove_selected();
-  look("problem");
-  w.open_library("two-regions");
-  look("regions");
-  w.open_library("kubernetes-autoscaling");
-  w.scene().toggle("workers");
-  look("stacks");
-  w.document().copy(text(nines::test::large_topology(100)), "hundred.yaml");
-  look("hundred");
-  w.document().copy(text(nines::test::large_topology(1000)), "thousand.yaml");
-  look("thousand");
-  w.open_library("web-shop-two-racks");
+  on_screen("problem");
+  w.open_library_topology("two-regions");
+  on_screen("regions");
+  w.open_library_topology("kubernetes-autoscaling");
+  w.scene().toggle_expanded("workers");
+  on_screen("stacks");
+  w.document().open_copy(to_qstring(nines::test::rack_network_yaml(100)), "hundred.yaml");
+  on_screen("hundred");
+  w.document().open_copy(to_qstring(nines::test::rack_network_yaml(1000)), "thousand.yaml");
+  on_screen("thousand");
+  w.open_library_topology("web-shop-two-racks");
   w.scene().select({"web-1"});
-  w.show_side(MainWindow::Side::properties);
-  look("properties");
-  w.show_side(MainWindow::Side::brief);
+  w.show_side_tab(MainWindow::SideTab::properties);
+  on_screen("properties");
+  w.show_side_tab(MainWindow::SideTab::brief);
   w.scene().clearSelection();
-  w.show_tray(MainWindow::Tray::playback);
-  w.playback().begin();
-  w.playback().seek(3600.0);
-  w.playback().fail("db-1");
-  w.playback().seek(3610.0);
-  look("playback");
-  w.playback().end();
-  w.close_tray();
+  w.show_bottom_panel(MainWindow::BottomPanel::playback);
+  w.playback_panel().begin_playback();
+  w.playback_panel().seek(3600.0);
+  w.playback_panel().inject_failure("db-1");
+  w.playback_panel().seek(3610.0);
+  on_screen("playback");
+  w.playback_panel().end_playback();
+  w.close_bottom_panel();
 }
 
-void visit_results(MainWindow& w, const Look& look) {
+void visit_results(MainWindow& w, const ScreenCallback& on_screen) {
   using View = ResultsPage::View;
-  w.open_library("web-shop-in-use");
+  w.open_library_topology("web-shop-in-use");
   w.show_page(MainWindow::Page::results);
-  w.results().start(640, "1y", 1);
+  w.results_page().start(640, "1y", 1);
   for (const auto& [view, name] :
-       {std::pair(View::summary, "results"), std::pair(View::figures, "figures"),
-        std::pair(View::load, "load"), std::pair(View::shares, "shares")}) {
-    w.results().show_view(view);
-    look(name);
+       {std::pair(View::summary, "results"), std::pair(View::estimates, "figures"),
+        std::pair(View::load, "load"), std::pair(View::downtime_shares, "shares")}) {
+    w.results_page().show_view(view);
+    on_screen(name);
   }
-  w.present(true);
-  for (int page = 0; page < w.room().pages(); ++page) {
-    w.room().turn_to(page);
-    look(QStringLiteral("room-%1").arg(page + 1));
+  w.set_presentation_mode(true);
+  for (int page = 0; page < w.slide_view().slide_count(); ++page) {
+    w.slide_view().go_to_slide(page);
+    on_screen(QStringLiteral("room-%1").arg(page + 1));
   }
-  w.present(false);
+  w.set_presentation_mode(false);
   QMenu menu;
-  w.add_what_ifs(menu, "db-2");
+  w.add_what_if_actions(menu, "db-2");
   w.compare_page().set_runs(640);
   menu.actions().front()->trigger();
-  look("comparison");
+  on_screen("comparison");
   menu.actions().back()->trigger();
-  look("comparison-of-three");
+  on_screen("comparison-of-three");
   w.compare_page().clear();
-  w.open_library("san-hidden-spof");
-  w.run();
-  w.results().show_view(View::single_points);
-  look("single-points");
-  w.results().show_view(View::summary);
+  w.open_library_topology("san-hidden-spof");
+  w.run_simulation();
+  w.results_page().show_view(View::spofs);
+  on_screen("single-points");
+  w.results_page().show_view(View::summary);
 }
 
-void visit_plan(MainWindow& w, const Look& look) {
-  w.document().copy(R"(nines: 1
+void visit_plan(MainWindow& w, const ScreenCallback& on_screen) {
+  w.document().open_copy(R"(nines: 1
 title: Web shop
 types:
   server:
@@ -104,22 +104,23 @@ services:
   shop: {from: users, through: [web, db], objectives: {availability: 99.98 %}}
 costs: {lifetime: 5y}
 )",
-                    "shop.yaml");
+                         "shop.yaml");
   w.show_page(MainWindow::Page::plan);
-  look("question");
+  on_screen("question");
   w.plan_page().start();
-  look("plan");
+  on_screen("plan");
 }
 
-void visit_exercise(MainWindow& w, const Look& look) {
+void visit_exercise(MainWindow& w, const ScreenCallback& on_screen) {
   w.begin_lesson(lesson_paths()[11]);
-  while (w.lesson().progress().step + 1 < w.lesson().lesson().steps.size()) w.lesson().next();
+  while (w.lesson_panel().progress().step_index + 1 < w.lesson_panel().lesson().steps.size())
+    w.lesson_panel().next_step();
   w.scene().select({"lb-1"});
   for (const char* button : {"exercise-twin", "check"}) w.findChild<QPushButton*>(button)->click();
-  look("exercise");
-  w.lesson().next();
-  look("last-page");
-  w.lesson().end();
+  on_screen("exercise");
+  w.lesson_panel().next_step();
+  on_screen("last-page");
+  w.lesson_panel().end_lesson();
 }
 
 }  // namespace
@@ -132,19 +133,19 @@ QString Appearance::name() const {
 }
 
 void Appearance::apply_to(MainWindow& window) const {
-  if (speaks_korean() != (language == "ko")) window.set_language(language);
-  if (window.dark() != dark) window.set_dark(dark);
+  if (is_korean_ui() != (language == "ko")) window.set_language(language);
+  if (window.is_dark() != dark) window.set_dark(dark);
   window.setWindowState({});
-  // The title bar belongs to the desktop.
-  constexpr int kTitleBar = 24;
-  const bool is_other =
+  // `size` includes the title bar, which the window manager draws outside the widget.
+  constexpr int kTitleBarHeight_px = 24;
+  const bool text_size_changes =
       !window.action(QStringLiteral("text-size-%1").arg(text_percent))->isChecked();
-  if (is_other) window.set_text_size(text_percent);
+  if (text_size_changes) window.set_text_size(text_percent);
   for (int round = 0; round < 3; ++round) {
-    window.resize(size - QSize(0, kTitleBar));
+    window.resize(size - QSize(0, kTitleBarHeight_px));
     QTest::qWait(1);
   }
-  if (is_other) window.set_text_size(text_percent);  // the panels are sized for this window
+  if (text_size_changes) window.set_text_size(text_percent);  // fit the panels to the new size
   QTest::qWait(1);
 }
 
@@ -161,25 +162,25 @@ std::vector<Appearance> all_appearances() {
   return all;
 }
 
-void visit_screens(MainWindow& w, const QString& folder, const Look& look) {
-  const Look when_ready = [&](const QString& name) {
+void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& on_screen) {
+  const ScreenCallback when_ready = [&](const QString& name) {
     wait_until_idle(w);
-    look(name);
+    on_screen(name);
   };
-  w.open_library("web-shop");
+  w.open_library_topology("web-shop");
   w.save_as(folder + "/new-office.yaml");
-  w.show_start();
+  w.show_start_page();
   when_ready("start");
   visit_designs(w, when_ready);
   visit_results(w, when_ready);
   visit_plan(w, when_ready);
   w.show_page(MainWindow::Page::lessons);
   w.lessons_page().gallery()->setCurrentRow(0);
-  QTest::qWait(300);  // the first pictures of the gallery
+  QTest::qWait(300);  // wait for the gallery's first thumbnails
   when_ready("gallery");
   w.begin_lesson(lesson_paths()[2]);
   when_ready("lesson");
-  w.lesson().end();
+  w.lesson_panel().end_lesson();
   visit_exercise(w, when_ready);
   QFile configuration(folder + "/haproxy.cfg");
   if (configuration.open(QIODevice::WriteOnly)) {
@@ -187,7 +188,7 @@ void visit_screens(MainWindow& w, const QString& folder, const Look& look) {
         "listen shop :80\n  server web-1 10.0.0.1:80\n  server web-2 10.0.0.2:80\n");
   }
   configuration.close();
-  w.import_from(configuration.fileName());
+  w.import_config(configuration.fileName());
   when_ready("dialog");
   delete w.findChild<QMessageBox*>();
 }

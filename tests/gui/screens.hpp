@@ -1,5 +1,5 @@
-// Every screen of the front end, and the ways it can look: for pictures, and for the test that
-// nothing is cut off.
+// Visits every screen of the GUI and lists its appearances (language, theme, sizes). Used for
+// screenshots, and by the test that no text is clipped.
 #pragma once
 
 #include <functional>
@@ -14,15 +14,15 @@ struct Appearance {
   bool dark = false;
   QSize size{1366, 768};
   int text_percent = 100;
-  QString name() const;  ///< "en-light-1366-100"
+  QString name() const;  ///< for example "en-light-1366-100"
   void apply_to(MainWindow& window) const;
 };
-/// Two languages, light and dark, two sizes of the window and two of the text.
+/// Returns all 16 combinations of language, light or dark theme, window size and text size.
 std::vector<Appearance> all_appearances();
 
-/// Brings one screen after the other into the window, and calls `look` with its name. `look` may
-/// change the appearance. `folder`: for files.
+/// Shows each screen in turn and calls `on_screen` with its name. The callback may change the
+/// appearance. Scratch files are written to `folder`.
 void visit_screens(MainWindow& window, const QString& folder,
-                   const std::function<void(const QString& name)>& look);
+                   const std::function<void(const QString& name)>& on_screen);
 
 }  // namespace nines::gui::test

@@ -1,4 +1,4 @@
-// What tests of the front end share: a window with settings of its own, and ways to drive it.
+// Shared by the GUI tests: a main window fixture with its own settings, and input helpers.
 #pragma once
 
 #include <algorithm>
@@ -19,41 +19,42 @@
 
 namespace nines::gui::test {
 
-/// QTest's own macros pass silently within GoogleTest: these are waited for, then expected.
-inline bool wait_for(const std::function<bool()>& done, int most_ms = 60'000) {
-  return QTest::qWaitFor(done, most_ms);
+/// Returns whether `done` became true in time. (QTest macros cannot fail a GoogleTest test.)
+inline bool wait_for(const std::function<bool()>& done, int timeout_ms = 60'000) {
+  return QTest::qWaitFor(done, timeout_ms);
 }
 
-inline QByteArray bytes(const QString& path) {
+inline QByteArray read_file_bytes(const QString& path) {
   QFile file(path);
   EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << path.toStdString();
   return file.readAll();
 }
 
-inline void write(const QString& path, const QByteArray& text) {
+inline void write_file_bytes(const QString& path, const QByteArray& text) {
   QFile file(path);
   EXPECT_TRUE(file.open(QIODevice::WriteOnly)) << path.toStdString();
   file.write(text);
 }
 
-/// Whether one of its labels or posters has these words.
-inline bool says(const QWidget& in, const char* words) {
-  return std::ranges::any_of(in.findChildren<QWidget*>(), [&](const QWidget* widget) {
-    return (widget->property("text").toString() + widget->accessibleDescription()).contains(words);
+/// Returns true if the text or accessible description of any descendant widget contains `text`.
+inline bool contains_text(const QWidget& parent, const char* text) {
+  return std::ranges::any_of(parent.findChildren<QWidget*>(), [&](const QWidget* widget) {
+    return (widget->property("text").toString() + widget->accessibleDescription()).contains(text);
   });
 }
 
-class Window : public ::testing::Test {
+class MainWindowTest : public ::testing::Test {
  protected:
-  /// `home`: the folder of settings and files; empty: a temporary folder.
-  explicit Window(const QString& home = {}) : home_(home.isEmpty() ? folder_.path() : home) {}
+  /// `home` is the folder for settings and saved files. If it is empty, a temporary folder is used.
+  explicit MainWindowTest(const QString& home = {})
+      : home_(home.isEmpty() ? folder_.path() : home) {}
 
   void SetUp() override {
-    const bool first = !QFile::exists(file("nines-gui.ini"));
+    const bool is_first_start = !QFile::exists(file("nines-gui.ini"));
     window_ = std::make_unique<MainWindow>(home_);
-    if (first) window_->set_language("en");
-    asks_about_changes_ =
-        std::exchange(window_->ask_about_changes, [] { return MainWindow::Answer::discard; });
+    if (is_first_start) window_->set_language("en");
+    original_save_prompt_ =
+        std::exchange(window_->ask_about_changes, [] { return MainWindow::SaveChoice::discard; });
     window_->resize(1280, 800);
     window_->show();
     EXPECT_TRUE(QTest::qWaitForWindowExposed(window_.get()));
@@ -63,11 +64,11 @@ class Window : public ::testing::Test {
   Document& document() { return window_->document(); }
   QString file(const QString& name) const { return home_ + "/" + name; }
 
-  /// Drags a kind from the palette to a place on the canvas.
-  void drop(const QString& kind, QPointF at) {
+  /// Simulates dropping a palette entry of this `kind` at a scene position on the canvas.
+  void drop_from_palette(const QString& kind, QPointF at) {
     QMimeData mime;
-    mime.setData(CanvasView::kMime, kind.toUtf8());
-    QTest::qWait(1);  // the bar above the canvas may have come or gone
+    mime.setData(CanvasView::kMimeType, kind.toUtf8());
+    QTest::qWait(1);  // the bar above the canvas may have appeared or disappeared
     CanvasView& view = window_->canvas();
     const QPoint where = view.mapFromScene(at);
     QDragEnterEvent enter(where, Qt::CopyAction, &mime, Qt::LeftButton, Qt::NoModifier);
@@ -76,33 +77,33 @@ class Window : public ::testing::Test {
     QApplication::sendEvent(view.viewport(), &drop_event);
   }
 
-  /// Presses at one place of the canvas and lets go at another; before that, somebody may look.
-  void drag(
-      QPointF from, QPointF to, const std::function<void()>& look = [] {},
-      Qt::KeyboardModifiers keys = {}) {
+  /// Drags the mouse between two scene positions, calling `before_release` with the button down.
+  void drag_on_canvas(
+      QPointF from, QPointF to, const std::function<void()>& before_release = [] {},
+      Qt::KeyboardModifiers modifiers = {}) {
     QTest::qWait(1);
-    QWidget* port = window_->canvas().viewport();
+    QWidget* viewport = window_->canvas().viewport();
     const QPoint a = window_->canvas().mapFromScene(from);
     const QPoint b = window_->canvas().mapFromScene(to);
-    QTest::mousePress(port, Qt::LeftButton, keys, a);
-    // The view starts to move things when the pointer has.
-    for (const double share : {0.3, 0.6, 1.0}) {
-      const QPoint at = a + (b - a) * share;
-      QMouseEvent move(QEvent::MouseMove, at, port->mapToGlobal(at), Qt::NoButton, Qt::LeftButton,
-                       keys);
-      QApplication::sendEvent(port, &move);
+    QTest::mousePress(viewport, Qt::LeftButton, modifiers, a);
+    // The view only starts dragging items after the pointer has moved, so move in several steps.
+    for (const double fraction : {0.3, 0.6, 1.0}) {
+      const QPoint at = a + (b - a) * fraction;
+      QMouseEvent move(QEvent::MouseMove, at, viewport->mapToGlobal(at), Qt::NoButton,
+                       Qt::LeftButton, modifiers);
+      QApplication::sendEvent(viewport, &move);
     }
-    look();
-    QTest::mouseRelease(port, Qt::LeftButton, keys, b);
+    before_release();
+    QTest::mouseRelease(viewport, Qt::LeftButton, modifiers, b);
   }
 
-  /// Waits for what is worked out in the background, and for the layout that follows.
-  void settle() {
+  /// Waits until all background tasks have finished and the layout has been updated.
+  void wait_until_idle() {
     EXPECT_TRUE(wait_for([&] { return !window_->is_busy(); }));
     QTest::qWait(1);
   }
 
-  QPointF place_of(const QString& name) {
+  QPointF component_position(const QString& name) {
     ComponentItem* item = window_->scene().component(name);
     EXPECT_NE(item, nullptr) << name.toStdString();
     return item == nullptr ? QPointF() : item->pos();
@@ -111,7 +112,7 @@ class Window : public ::testing::Test {
   QTemporaryDir folder_;
   QString home_;
   std::unique_ptr<MainWindow> window_;
-  std::function<MainWindow::Answer()> asks_about_changes_;  ///< as the window does by itself
+  std::function<MainWindow::SaveChoice()> original_save_prompt_;  ///< the window's own prompt
 };
 
 }  // namespace nines::gui::test

@@ -1,47 +1,48 @@
-// Which components of a topology are usable at stated times of one run.
+// Test helpers that report which components are usable at given times of one simulation run.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "engine/run/simulate.hpp"
+#include "engine/run/simulator.hpp"
 #include "tests/support.hpp"
 
 namespace nines::test {
 
-inline std::vector<int> usable_at(const std::string& text, const std::vector<double>& times_s) {
-  const auto system = compile(topology_of(text));
+inline std::vector<int> usable_count_at(const std::string& yaml,
+                                        const std::vector<double>& times_s) {
+  const auto system = compile(topology_from_yaml(yaml));
   Simulator simulator(*system->model, {}, {});
-  simulator.begin(0);
-  std::vector<int> usable;
+  simulator.begin_run(0);
+  std::vector<int> counts;
   for (const double t_s : times_s) {
     simulator.advance(t_s);
-    usable.push_back(0);
+    counts.push_back(0);
     for (const CompiledComponent& component : system->components) {
       if (component.id == kNone<ComponentId>) continue;
-      usable.back() += simulator.value(component.usable) ? 1 : 0;
+      counts.back() += simulator.value(component.usable) ? 1 : 0;
     }
   }
-  return usable;
+  return counts;
 }
 
-/// Whether each of the components `names` is usable at stated times: a word of 0 and 1 for each.
-inline std::string seen_at(const std::string& text, const std::vector<std::string>& names,
-                           const std::vector<double>& times_s) {
-  const auto system = compile(topology_of(text));
+/// Returns one digit per component in `names` (1: usable) for each time, such as "11 01 11".
+inline std::string usable_flags_at(const std::string& yaml, const std::vector<std::string>& names,
+                                   const std::vector<double>& times_s) {
+  const auto system = compile(topology_from_yaml(yaml));
   Simulator simulator(*system->model, {}, {});
-  simulator.begin(0);
-  std::string seen;
+  simulator.begin_run(0);
+  std::string flags;
   for (const double t_s : times_s) {
     simulator.advance(t_s);
-    seen += seen.empty() ? "" : " ";
+    flags += flags.empty() ? "" : " ";
     for (const std::string& name : names) {
       for (const CompiledComponent& component : system->components) {
-        if (component.name == name) seen += simulator.value(component.usable) ? "1" : "0";
+        if (component.name == name) flags += simulator.value(component.usable) ? "1" : "0";
       }
     }
   }
-  return seen;
+  return flags;
 }
 
 }  // namespace nines::test

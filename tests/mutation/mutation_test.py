@@ -41,11 +41,11 @@ FLOORS = ("engine", "models", "topologies", "studies", "gui")
 # Which tests of which programs look: those that take seconds.
 SUITES = {
     "engine_tests": "*", "solver_tests": "*",
-    "models_tests": "-Generated*:Textbook*:*SimulationAndChainAgree*:HealthCheckLaw*", "exact_tests": "-Diagram*",
+    "models_tests": "-Generated*:Textbook*:ReplicationExact*:*SimulationAndChainAgree*:HealthCheckDelay*", "exact_tests": "-Bdd*",
     "topologies_tests": "*", "study_tests": "-Docs*",
-    "estimate_tests": "-*/Library.*:Library/*:*TheLibrary*:Hardy*:Memory*:*Cover*:Seldom*:InputDoubt*:Dormancy*",
+    "estimate_tests": "-*/Library.*:Library/*:*TheLibrary*:Robustness*:Memory*:*Cover*:Undersampled*:InputUncertainty*:Dormancy*",
     "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "editing_tests": "*",
-    "gui_tests": "-Running*:EventLoop*:Program*",
+    "gui_tests": "-SimulationRun*:EventLoop*:GuiCommandLine*",
 }
 ENOUGH = 0.95
 LONGEST_S = 60.0  # for a test of which it is not known how long it takes
@@ -165,7 +165,7 @@ def copy_with(mistakes: list[Mistake], names: list[str]) -> list[set[int]]:
 
 
 def build(mistakes: list[Mistake]) -> None:
-    flags = f"-w -Wno-error -include {COPY}/tests/mutation/made.hpp"
+    flags = f"-w -Wno-error -include {COPY}/tests/mutation/switches.hpp"
     for command in (["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_CXX_FLAGS_RELEASE=-O1", f"-DCMAKE_CXX_FLAGS={flags}",
                      "-DCMAKE_UNITY_BUILD_BATCH_SIZE=12", "-DNINES_BENCHMARKS=OFF", "-DNINES_PYTHON=OFF"],
                     ["cmake", "--build", "build", "--target", "nines", "nines-figures", "nines_driven", *SUITES, "--", "-k", "0"]):
@@ -174,7 +174,7 @@ def build(mistakes: list[Mistake]) -> None:
             continue
         for name, line, what in sorted(set(re.findall(r"^(\S+?):(\d+):\d+: error: (.*)", done.stdout, re.MULTILINE))):
             before = "\n".join((COPY / "build" / name).read_text(encoding="utf-8").split("\n")[:int(line)])
-            number = re.findall(r"mistakes::made\((\d+)\)", before)[-1:]
+            number = re.findall(r"mutants::is_enabled\((\d+)\)", before)[-1:]
             print(f"{name}:{line}: {what}: {mistakes[int(number[0])].title if number else 'no mistake is near'}")
         sys.exit(done.stdout[-2000:] + done.stderr if "error: " not in done.stdout else 1)
 
@@ -214,7 +214,7 @@ def look_in(folder: str, look: Look, numbers: set[int]) -> None:
     resource.setrlimit(resource.RLIMIT_AS, (8 << 30, 8 << 30))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     tempfile.tempdir = folder
-    os.environ.update(NINES_MISTAKES=" ".join(map(str, numbers)), NINES_REACHED=f"{folder}/reached",
+    os.environ.update(NINES_MUTANTS=" ".join(map(str, numbers)), NINES_REACHED=f"{folder}/reached",
                       QT_QPA_PLATFORM="offscreen")
     with contextlib.suppress(ValueError):  # no JSON
         if look.finds_all_right():

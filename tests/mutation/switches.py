@@ -1,6 +1,6 @@
 """Puts many mistakes into one copy of the sources, each behind a switch: the body of a function becomes
 
-    { if (::mistakes::made(17)) {the body with mistake 17} else {the body as it is} }
+    { if (::mutants::is_enabled(17)) {the body with mistake 17} else {the body as it is} }
 """
 import bisect
 import re
@@ -57,7 +57,7 @@ def switched(text: str, wrong: Iterable[tuple[int, str]]) -> tuple[str, list[set
         if not body[0] < same or len(text) - same_end > body[1]:
             continue
         new = other[body[0]:body[1] + 1 + len(other) - len(text)]
-        variants.setdefault(body, {})[number] = f"if (::mistakes::made({number})) {new} else "
+        variants.setdefault(body, {})[number] = f"if (::mutants::is_enabled({number})) {new} else "
     for start, end in sorted(variants, reverse=True):
         text = f"{text[:start]}{{ {''.join(variants[start, end].values())}{text[start:end + 1]} }}{text[end + 1:]}"
     return text, [set(numbers) for numbers in variants.values()]

@@ -1,4 +1,4 @@
-// What the tests of reference cases share. public.json says of each measure how it was derived.
+// Helpers for the reference cases in public.json, which records how each exact value was derived.
 #pragma once
 
 #include <fstream>
@@ -10,22 +10,22 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/statistics/interval.hpp"
-#include "tests/effort.hpp"
-#include "tests/places.hpp"
+#include "engine/statistics/confidence_interval.hpp"
+#include "tests/paths.hpp"
 #include "tests/support.hpp"
+#include "tests/test_size.hpp"
 
 namespace nines::test {
 
-/// The exact values of one case, by the name of the measure.
-class Case {
+/// The exact values of one reference case, by measure name.
+class ReferenceValues {
  public:
-  explicit Case(const std::string& id) : id_("P-" + id) {
+  explicit ReferenceValues(const std::string& id) : id_("P-" + id) {
     std::ifstream file(source_path("tests/reference/public.json"));
     const auto all = nlohmann::json::parse(file);
-    for (const auto& each : all.at("cases")) {
-      if (each.at("id") != id_) continue;
-      for (const auto& measure : each.at("measures")) {
+    for (const auto& entry : all.at("cases")) {
+      if (entry.at("id") != id_) continue;
+      for (const auto& measure : entry.at("measures")) {
         if (measure.at("value").is_number()) {
           values_[measure.at("measure")] = measure.at("value").get<double>();
         }
@@ -34,14 +34,14 @@ class Case {
     EXPECT_FALSE(values_.empty()) << id_ << " is not in public.json";
   }
 
-  double exact(const std::string& measure) const { return values_.at(measure); }
+  double exact_value(const std::string& measure) const { return values_.at(measure); }
 
-  /// `unit`: how many of ours one of theirs is (an hour is 3600 seconds).
-  void agrees(const Estimate& e, const std::string& measure, double unit = 1.0) const {
-    expect_agrees(e, exact(measure) * unit, id_ + " " + measure);
+  /// `unit` converts the reference value to the estimate's unit, such as 3600 for hours to seconds.
+  void expect_estimate(const Estimate& e, const std::string& measure, double unit = 1.0) const {
+    expect_agrees(e, exact_value(measure) * unit, id_ + " " + measure);
   }
-  void agrees_as_probability(const Estimate& e, const std::string& measure) const {
-    expect_agrees(e, exact(measure), id_ + " " + measure, true);
+  void expect_probability(const Estimate& e, const std::string& measure) const {
+    expect_agrees(e, exact_value(measure), id_ + " " + measure, true);
   }
 
  private:
@@ -49,111 +49,115 @@ class Case {
   std::map<std::string, double> values_;
 };
 
-/// All measures of a case, also those that are lists of sets.
-class CaseTable {
+/// The raw measures of one reference case, including non-numeric ones such as cut sets.
+class ReferenceTable {
  public:
-  explicit CaseTable(const std::string& id) {
+  explicit ReferenceTable(const std::string& id) {
     std::ifstream file(source_path("tests/reference/public.json"));
     const auto all = nlohmann::json::parse(file);
-    for (const auto& each : all.at("cases")) {
-      if (each.at("id") != "P-" + id) continue;
-      for (const auto& measure : each.at("measures")) {
+    for (const auto& entry : all.at("cases")) {
+      if (entry.at("id") != "P-" + id) continue;
+      for (const auto& measure : entry.at("measures")) {
         values_[measure.at("measure")] = measure.at("value");
       }
     }
   }
-  bool has(const std::string& measure) const {
+  bool has_number(const std::string& measure) const {
     const auto at = values_.find(measure);
     return at != values_.end() && at->second.is_number();
   }
-  /// How many numbers have that in their name.
-  int count_with(const std::string& part) const {
+  /// Returns the number of numeric measures whose name contains `substring`.
+  int count_names_containing(const std::string& substring) const {
     int count = 0;
     for (const auto& [name, value] : values_) {
-      count += value.is_number() && name.find(part) != std::string::npos ? 1 : 0;
+      count += value.is_number() && name.find(substring) != std::string::npos ? 1 : 0;
     }
     return count;
   }
-  std::set<std::set<std::string>> sets(const std::string& measure) const {
-    std::set<std::set<std::string>> result;
+  std::set<std::set<std::string>> name_sets(const std::string& measure) const {
+    std::set<std::set<std::string>> all_sets;
     for (const auto& set : values_.at(measure)) {
-      result.insert(set.get<std::set<std::string>>());
+      all_sets.insert(set.get<std::set<std::string>>());
     }
-    return result;
+    return all_sets;
   }
 
  private:
   std::map<std::string, nlohmann::json> values_;
 };
 
-/// Everyday runs take a quarter of the sample, so that standard errors are twice as large: the
-/// bound of five of them is as sure, and sees errors twice as large.
-inline std::uint64_t sample(std::uint64_t runs) { return effort((runs + 3) / 4, runs); }
+/// Returns `runs` in long mode and a quarter of them in quick mode. That doubles the standard
+/// errors, so a five-sigma bound is as reliable but detects only errors twice as large.
+inline std::uint64_t scaled_runs(std::uint64_t runs) { return quick_or_long((runs + 3) / 4, runs); }
 
-/// For a case whose standard errors would still be under 1 %: everyday runs take a sixteenth.
-inline std::uint64_t ample(std::uint64_t runs) { return sample(runs); }
+/// Equals `scaled_runs`. Marks cases whose standard errors are well below the required limit.
+inline std::uint64_t scaled_ample_runs(std::uint64_t runs) { return scaled_runs(runs); }
 
-inline Campaign years(double count, std::uint64_t runs) {
+inline Campaign campaign_of_years(double horizon_y, std::uint64_t runs) {
   Campaign e;
-  e.horizon_s = count * kYear_s;
-  e.runs = sample(runs);
+  e.horizon_s = horizon_y * kYear_s;
+  e.runs = scaled_runs(runs);
   return e;
 }
 
-inline Campaign steady(double count, std::uint64_t runs) {
-  Campaign e = years(count, runs);
+inline Campaign steady_campaign(double horizon_y, std::uint64_t runs) {
+  Campaign e = campaign_of_years(horizon_y, runs);
   e.steady_state = true;
-  e.pilot_events = effort(2e5, 5e6);
+  e.pilot_event_budget = quick_or_long(2e5, 5e6);
   return e;
 }
 
-inline Campaign first_outage(std::uint64_t runs) {
+inline Campaign first_outage_campaign(std::uint64_t runs) {
   Campaign e;
-  e.runs = sample(runs);
+  e.runs = scaled_runs(runs);
   e.horizon_s = std::numeric_limits<double>::infinity();
-  e.questions.until_first_outage = true;
+  e.measure_options.until_first_outage = true;
   return e;
 }
 
-/// First outages only, up to a horizon: for the probability of none, at little cost.
-inline Campaign first_outage_within(double horizon_s, std::uint64_t runs) {
-  Campaign e = first_outage(runs);
+/// Stops each run at its first outage or the horizon: a cheap way to estimate P(no outage).
+inline Campaign bounded_first_outage_campaign(double horizon_s, std::uint64_t runs) {
+  Campaign e = first_outage_campaign(runs);
   e.horizon_s = horizon_s;
   return e;
 }
 
-inline Campaign at_times(std::vector<double> hours, double horizon_h, std::uint64_t runs) {
+inline Campaign sampling_campaign(const std::vector<double>& hours, double horizon_h,
+                                  std::uint64_t runs) {
   Campaign e;
-  e.runs = sample(runs);
+  e.runs = scaled_runs(runs);
   e.horizon_s = horizon_h * kHour_s;
-  for (const double h : hours) e.questions.at_s.push_back(h * kHour_s);
+  for (const double h : hours) e.measure_options.sample_times_s.push_back(h * kHour_s);
   return e;
 }
 
-/// The share of runs of which the summary says so.
-inline Estimate share_of(double runs_that_do, const Answer& answer) {
-  return share(runs_that_do, static_cast<double>(answer.outcome.summary.runs), 0.95);
+/// Estimates the probability of an event that occurred in `matching_runs` of the runs.
+inline Estimate fraction_of_runs(double matching_runs, const SimulatedTopology& result) {
+  return estimate_proportion(matching_runs, static_cast<double>(result.outcome.summary.runs), 0.95);
 }
 
-/// P(number of outages in a run = n).
-inline Estimate exactly(std::uint64_t n, const Answer& answer) {
-  const auto& law = answer.summary().runs_by_outages;
-  const auto at = law.find(n);
-  return share_of(at == law.end() ? 0.0 : static_cast<double>(at->second), answer);
+/// Estimates P(number of outages in a run = n).
+inline Estimate outage_count_probability(std::uint64_t n, const SimulatedTopology& result) {
+  const auto& histogram = result.summary().runs_by_outage_count;
+  const auto at = histogram.find(n);
+  return fraction_of_runs(at == histogram.end() ? 0.0 : static_cast<double>(at->second), result);
 }
 
-/// P(downtime in a run <= hours).
-inline Estimate downtime_within(double hours, const Answer& answer) {
-  const ServiceSummary& s = answer.summary();
-  const auto quiet = answer.outcome.summary.runs - s.downtime_s.count();
-  return share_of(static_cast<double>(quiet + s.downtime_s.count_up_to(hours * kHour_s)), answer);
+/// Estimates P(downtime in a run <= hours).
+inline Estimate downtime_cdf(double hours, const SimulatedTopology& result) {
+  const ServiceSummary& s = result.summary();
+  const auto runs_without_downtime = result.outcome.summary.runs - s.downtime_per_run_s.count();
+  return fraction_of_runs(static_cast<double>(runs_without_downtime +
+                                              s.downtime_per_run_s.count_at_most(hours * kHour_s)),
+                          result);
 }
 
-/// The measures that nearly every case has.
-inline void steady_measures(const Case& c, const Answer& a, std::size_t service = 0) {
+/// Checks steady-state availability and unavailability, which nearly every case lists.
+inline void expect_steady_availability(const ReferenceValues& c, const SimulatedTopology& a,
+                                       std::size_t service = 0) {
   const ServiceEstimates& s = a.service(service);
-  c.agrees(s.unavailability, "steady_unavailability");
-  expect_agrees(s.availability, c.exact("steady_availability"), "steady_availability", true);
+  c.expect_estimate(s.unavailability, "steady_unavailability");
+  expect_agrees(s.availability, c.exact_value("steady_availability"), "steady_availability", true);
 }
 
 }  // namespace nines::test

@@ -1,4 +1,4 @@
-// The reference cases of redundancy with failover in time.
+// Simulates the reference cases in which failure detection and failover take time.
 #include <cmath>
 
 #include "models/mechanisms/detection.hpp"
@@ -8,21 +8,22 @@
 namespace nines::test::failover_test {
 namespace {
 
-/// The share of all time in which a service is down for want of what `name` says.
-Estimate time_blamed_on(const Answer& a, const std::string& name, std::size_t service = 0) {
+/// Estimates the fraction of time that the service is down due to `cause`: a cut set or a delay.
+Estimate unavailability_due_to(const SimulatedTopology& a, const std::string& cause,
+                               std::size_t service = 0) {
   const ServiceSummary& s = a.summary(service);
   const auto& waits = a.system->services[service].waits;
   PairSums sums;
-  for (const auto& [set, pair] : s.by_set) {
-    std::string of;
+  for (const auto& [set, pair] : s.downtime_by_cut_set) {
+    std::string label;
     for (const std::uint32_t item : set) {
-      if (item >= kWait) {
-        of = waits[item - kWait].what;
+      if (item >= kFirstWait) {
+        label = waits[item - kFirstWait].label;
       } else {
-        of += (of.empty() ? "" : "+") + a.system->model->components[item].name;
+        label += (label.empty() ? "" : "+") + a.system->model->components[item].name;
       }
     }
-    if (of == name) sums.merge(pair);
+    if (label == cause) sums.merge(pair);
   }
   const auto runs = static_cast<double>(a.outcome.summary.runs);
   const double horizon_s = a.outcome.summary.observed_s / runs;
@@ -33,182 +34,187 @@ Estimate time_blamed_on(const Answer& a, const std::string& name, std::size_t se
 }
 
 TEST(ReferenceCase, B05_ActiveActiveWithImperfectCoverage) {
-  const Case c("B05");
-  const Answer a = ask(b05(), steady(10, 20'000));
-  steady_measures(c, a);
-  c.agrees(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(time_blamed_on(a, "g: takeover"), "P(failover state)");
-  c.agrees(time_blamed_on(a, "g: by hand"), "P(reboot state)");
-  c.agrees(time_blamed_on(a, "n-1+n-2"), "P(both down)");
+  const ReferenceValues c("B05");
+  const SimulatedTopology a = run_topology(b05_imperfect_coverage(), steady_campaign(10, 20'000));
+  expect_steady_availability(c, a);
+  c.expect_estimate(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(unavailability_due_to(a, "g: takeover"), "P(failover state)");
+  c.expect_estimate(unavailability_due_to(a, "g: by hand"), "P(reboot state)");
+  c.expect_estimate(unavailability_due_to(a, "n-1+n-2"), "P(both down)");
 }
 
-TEST(ReferenceCase, B06_TakeoverOfAFixedTime) {
-  const Case c("B06");
-  const Answer a = ask(b06(), steady(10, ample(20'000)));
-  steady_measures(c, a);
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(*a.service().outage_length_s, "mean_outage_duration_h", kHour_s);
-  c.agrees(time_blamed_on(a, "g: takeover"), "P(takeover in progress)");
-  c.agrees(time_blamed_on(a, "n-1+n-2"), "P(both nodes down)");
+TEST(ReferenceCase, B06_FixedFailoverTime) {
+  const ReferenceValues c("B06");
+  const SimulatedTopology a =
+      run_topology(b06_fixed_failover(), steady_campaign(10, scaled_ample_runs(20'000)));
+  expect_steady_availability(c, a);
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
+  c.expect_estimate(unavailability_due_to(a, "g: takeover"), "P(takeover in progress)");
+  c.expect_estimate(unavailability_due_to(a, "n-1+n-2"), "P(both nodes down)");
 }
 
-TEST(ReferenceCase, B07_FailbackWithAnOutageOfItsOwn) {
-  const Case c("B07");
-  const Answer a = ask(b07(), steady(20, ample(40'000)));
-  steady_measures(c, a);
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(time_blamed_on(a, "g: failback"), "P(failback in progress)");
-  c.agrees(time_blamed_on(a, "g: takeover"), "P(takeover in progress)");
-  c.agrees(time_blamed_on(a, "p+s"), "P(both nodes down)");
+TEST(ReferenceCase, B07_FailbackCausesAnOutage) {
+  const ReferenceValues c("B07");
+  const SimulatedTopology a =
+      run_topology(b07_failback(), steady_campaign(20, scaled_ample_runs(40'000)));
+  expect_steady_availability(c, a);
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(unavailability_due_to(a, "g: failback"), "P(failback in progress)");
+  c.expect_estimate(unavailability_due_to(a, "g: takeover"), "P(takeover in progress)");
+  c.expect_estimate(unavailability_due_to(a, "p+s"), "P(both nodes down)");
 }
 
-TEST(ReferenceCase, B11_SwitchThatMayFail) {
-  const Case c("B11");
-  const Answer a = ask(b11(), steady(10, 20'000));
-  steady_measures(c, a);
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(*a.service().outage_length_s, "mean_outage_duration_h", kHour_s);
+TEST(ReferenceCase, B11_ImperfectSwitch) {
+  const ReferenceValues c("B11");
+  const SimulatedTopology a = run_topology(b11_imperfect_switch(), steady_campaign(10, 20'000));
+  expect_steady_availability(c, a);
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
 }
 
 TEST(ReferenceCase, E03_ThreeTiersWithImperfectCoverage) {
-  const Case c("E03");
-  const std::string text = e03();
-  const Answer a = ask(text, steady(10, 5'000));
-  steady_measures(c, a);
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(*a.service().outage_length_s, "mean_outage_duration_h", kHour_s);
-  c.agrees(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
-  c.agrees(*ask(text, first_outage(20'000)).service().first_outage_s, "MTTFF_h", kHour_s);
+  const ReferenceValues c("E03");
+  const std::string text = e03_three_tiers();
+  const SimulatedTopology a = run_topology(text, steady_campaign(10, 5'000));
+  expect_steady_availability(c, a);
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
+  c.expect_estimate(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
+  c.expect_estimate(*run_topology(text, first_outage_campaign(20'000)).service().first_outage_s,
+                    "MTTFF_h", kHour_s);
 }
 
 TEST(ReferenceCase, E04_StalePool) {
-  const Case c("E04");
-  const Answer a = ask(e04(), steady(1, 20'000));
+  const ReferenceValues c("E04");
+  const SimulatedTopology a = run_topology(e04_stale_pool(), steady_campaign(1, 20'000));
   const Estimate& served = *a.service().request_availability;
   const Estimate failed{1.0 - served.value, 1.0 - served.high, 1.0 - served.low};
-  c.agrees(failed, "failed_request_fraction");
+  c.expect_estimate(failed, "failed_request_fraction");
   const double per_year = 1000.0 * kYear_s;
-  c.agrees({failed.value * per_year, failed.low * per_year, failed.high * per_year},
-           "failed_requests_per_year");
+  c.expect_estimate({failed.value * per_year, failed.low * per_year, failed.high * per_year},
+                    "failed_requests_per_year");
 }
 
-TEST(ReferenceCase, F01_LatencyOfAHealthCheck) {
-  const Case c("F01");
+TEST(ReferenceCase, F01_HealthCheckLatency) {
+  const ReferenceValues c("F01");
   HealthCheck check;
-  check.interval_s = check.fast_s = check.down_s = 10.0;
+  check.interval_s = check.fast_interval_s = check.down_interval_s = 10.0;
   check.timeout_s = 2.0;
   check.paced_by_start = true;
-  const LawPtr latency = check.notice(Looks::silent);
-  EXPECT_NEAR(latency->mean(), c.exact("mean_latency_s"), 1e-9);
-  EXPECT_NEAR(latency->quantile(1e-12), c.exact("min_latency_s"), 1e-9);
-  EXPECT_NEAR(latency->quantile_of_complement(1e-12), c.exact("max_latency_s"), 1e-9);
-  EXPECT_NEAR(std::pow(latency->cv() * latency->mean(), 2.0), c.exact("variance_s2"), 1e-9);
-  EXPECT_NEAR(latency->quantile(0.95), c.exact("p95_latency_s"), 1e-9);
-  EXPECT_NEAR(latency->complement(30.0), c.exact("P(latency>30s)"), 1e-9);
+  const DistributionPtr latency = check.detection_delay(ObservedSign::silent);
+  EXPECT_NEAR(latency->mean(), c.exact_value("mean_latency_s"), 1e-9);
+  EXPECT_NEAR(latency->quantile(1e-12), c.exact_value("min_latency_s"), 1e-9);
+  EXPECT_NEAR(latency->inverse_survival(1e-12), c.exact_value("max_latency_s"), 1e-9);
+  EXPECT_NEAR(std::pow(latency->cv() * latency->mean(), 2.0), c.exact_value("variance_s2"), 1e-9);
+  EXPECT_NEAR(latency->quantile(0.95), c.exact_value("p95_latency_s"), 1e-9);
+  EXPECT_NEAR(latency->survival(30.0), c.exact_value("P(latency>30s)"), 1e-9);
 }
 
-/// Their standby is always there; ours is repaired in a minute, and one time in 120,000 is not.
+/// The reference standby never fails. Ours is under repair at one failover in 120,000.
 TEST(ReferenceCase, F02_HealthChecksThenPromotion) {
-  const Case c("F02");
-  const std::string text = pair_of(
+  const ReferenceValues c("F02");
+  const std::string text = pair_yaml(
       "effect: silent, mttf: 2000h, time_to_repair: 1min",
       "policy: active_standby, takeover: 15s, detection: {health_check: {interval: 10s, fall: 3, "
       "timeout: 2s, paced: start}}");
-  const Answer a = ask(text, steady(1, 20'000));
-  c.agrees(*a.service().outage_length_s, "mean_outage_s");
-  c.agrees(a.service().unavailability, "steady_unavailability");
-  c.agrees(a.service().outages_per_year, "outage_frequency_per_year");
-  c.agrees(a.service().downtime_per_year_s, "downtime_s_per_year");
-  const Answer year = ask(text, years(1, 20'000));
-  c.agrees(year.service().downtime_per_year_s, "expected_downtime_in_[0,8760h]_s");
+  const SimulatedTopology a = run_topology(text, steady_campaign(1, 20'000));
+  c.expect_estimate(*a.service().outage_duration_s, "mean_outage_s");
+  c.expect_estimate(a.service().unavailability, "steady_unavailability");
+  c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
+  c.expect_estimate(a.service().downtime_per_year_s, "downtime_s_per_year");
+  const SimulatedTopology year = run_topology(text, campaign_of_years(1, 20'000));
+  c.expect_estimate(year.service().downtime_per_year_s, "expected_downtime_in_[0,8760h]_s");
 }
 
 TEST(ReferenceCase, F03_VrrpTimers) {
-  const Case c("F03");
-  struct Row {
-    std::string what;
+  const ReferenceValues c("F03");
+  struct VrrpConfig {
+    std::string suffix;
     int version;
     double advertisement_s;
     int priority;
   };
-  for (const Row& row :
-       {Row{"(v2,adv=1,prio=100)", 2, 1.0, 100}, Row{"(v2,adv=1,prio=254)", 2, 1.0, 254},
-        Row{"(v3,adv=0.1,prio=200)", 3, 0.1, 200}}) {
+  for (const VrrpConfig& row : {VrrpConfig{"(v2,adv=1,prio=100)", 2, 1.0, 100},
+                                VrrpConfig{"(v2,adv=1,prio=254)", 2, 1.0, 254},
+                                VrrpConfig{"(v3,adv=0.1,prio=200)", 3, 0.1, 200}}) {
     Vrrp vrrp;
     vrrp.version = row.version;
-    vrrp.advertisement_s = row.advertisement_s;
-    EXPECT_NEAR(vrrp.skew_s(row.priority), c.exact("skew_s" + row.what), 1e-12);
-    EXPECT_NEAR(vrrp.master_down_s(row.priority), c.exact("master_down_interval_s" + row.what),
-                1e-12);
-    const LawPtr outage = vrrp.notice(row.priority);
-    EXPECT_NEAR(outage->mean(), c.exact("mean_outage_s" + row.what), 1e-12);
-    EXPECT_NEAR(outage->quantile(1e-12), c.exact("min_outage_s" + row.what), 1e-9);
-    EXPECT_NEAR(outage->quantile_of_complement(1e-12), c.exact("max_outage_s" + row.what), 1e-9);
-    // And through the whole simulator: two routers of which one is back in a minute.
-    const Answer a =
-        ask(pair_of("effect: silent, mttf: 4380h, time_to_repair: 1min",
-                    "policy: active_standby, detection: {vrrp: {preempt: false, version: " +
-                        std::to_string(row.version) +
-                        ", advertisement: " + (row.version == 2 ? "1s" : "100ms") +
-                        ", priorities: [255, " + std::to_string(row.priority) + "]}}"),
-            years(1, 20'000));
+    vrrp.advertisement_interval_s = row.advertisement_s;
+    EXPECT_NEAR(vrrp.skew_s(row.priority), c.exact_value("skew_s" + row.suffix), 1e-12);
+    EXPECT_NEAR(vrrp.master_down_s(row.priority),
+                c.exact_value("master_down_interval_s" + row.suffix), 1e-12);
+    const DistributionPtr outage = vrrp.detection_delay(row.priority);
+    EXPECT_NEAR(outage->mean(), c.exact_value("mean_outage_s" + row.suffix), 1e-12);
+    EXPECT_NEAR(outage->quantile(1e-12), c.exact_value("min_outage_s" + row.suffix), 1e-9);
+    EXPECT_NEAR(outage->inverse_survival(1e-12), c.exact_value("max_outage_s" + row.suffix), 1e-9);
+    // Also simulate a pair of routers with these timers and a repair time of one minute.
+    const SimulatedTopology a = run_topology(
+        pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
+                  "policy: active_standby, detection: {vrrp: {preempt: false, version: " +
+                      std::to_string(row.version) +
+                      ", advertisement: " + (row.version == 2 ? "1s" : "100ms") +
+                      ", priorities: [255, " + std::to_string(row.priority) + "]}}"),
+        campaign_of_years(1, 20'000));
     if (row.priority != 100) continue;
-    // The first failure of a run is that of the first router; then each takes over from the other,
-    // with the skew of its own priority: 0.004 s and 0.609 s.
-    const double first = c.exact("mean_outage_s" + row.what);
-    EXPECT_GT(a.service().outage_length_s->value, first - 0.61);
-    EXPECT_LT(a.service().outage_length_s->value, first);
+    // Without pre-emption the routers alternate as master, so the mean outage lies between the
+    // values for their two skews, 0.004 s and 0.609 s.
+    const double first = c.exact_value("mean_outage_s" + row.suffix);
+    EXPECT_GT(a.service().outage_duration_s->value, first - 0.61);
+    EXPECT_LT(a.service().outage_duration_s->value, first);
   }
-  // With pre-emption the first router is master nearly always.
-  const Answer a =
-      ask(pair_of("effect: silent, mttf: 4380h, time_to_repair: 1min",
-                  "policy: active_standby, detection: {vrrp: {priorities: [150, 100]}}"),
-          years(1, 200'000));
-  expect_agrees(*a.service().outage_length_s, c.exact("mean_outage_s(v2,adv=1,prio=100)"),
+  // With pre-emption, the first router is nearly always the master.
+  const SimulatedTopology a =
+      run_topology(pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
+                             "policy: active_standby, detection: {vrrp: {priorities: [150, 100]}}"),
+                   campaign_of_years(1, 200'000));
+  expect_agrees(*a.service().outage_duration_s, c.exact_value("mean_outage_s(v2,adv=1,prio=100)"),
                 "mean outage through the simulator");
-  c.agrees(a.service().unavailability,
-           "steady_unavailability(v2,adv=1,prio=100,MTTF=4380h,backup always available)");
+  c.expect_estimate(a.service().unavailability,
+                    "steady_unavailability(v2,adv=1,prio=100,MTTF=4380h,backup always available)");
 }
 
-/// The mean over runs of a quantity, with its interval.
-Estimate mean_of(const PairSums& sums, const Answer& answer) {
+/// Estimates the mean of `sums.x` per run, with a 95 % confidence interval.
+Estimate mean_per_run(const PairSums& sums, const SimulatedTopology& answer) {
   const std::uint64_t runs = answer.outcome.summary.runs;
-  return mean_over_runs(sums.x, sums.xx, sums.largest_x, sums.added, runs, 0.95);
+  return estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, runs, 0.95);
 }
 
 TEST(ReferenceCase, J01_StickySessionsOfAConstantPopulation) {
-  const Case c("J01");
-  const Answer a = ask(j01(), steady(1, 20'000));
+  const ReferenceValues c("J01");
+  const SimulatedTopology a = run_topology(j01_sticky_sessions(), steady_campaign(1, 20'000));
   const ServiceSummary& s = a.summary();
-  c.agrees(mean_of(s.lost_sessions, a), "lost_sessions_per_year");
-  c.agrees(ratio(s.lost_sessions, 0.95), "mean_lost_per_failure");
+  c.expect_estimate(mean_per_run(s.lost_sessions, a), "lost_sessions_per_year");
+  c.expect_estimate(estimate_ratio(s.lost_sessions, 0.95), "mean_lost_per_failure");
   PairSums failures = s.lost_sessions;
   failures.x = failures.y;
   failures.xx = failures.yy;
-  failures.largest_x = 60;
-  c.agrees(mean_of(failures, a), "server_failures_per_year");
-  // The first failure finds all five up, nearly always.
-  const Answer soon = ask(j01(), [] {
-    Campaign e = years(1.0 / 8760.0, 200'000);
+  failures.max_x = 60;
+  c.expect_estimate(mean_per_run(failures, a), "server_failures_per_year");
+  // Within the first hour, a failure nearly always finds all five servers up.
+  const SimulatedTopology first_hour = run_topology(j01_sticky_sessions(), [] {
+    Campaign e = campaign_of_years(1.0 / 8760.0, 200'000);
     return e;
   }());
-  EXPECT_NEAR(ratio(soon.summary().lost_sessions, 0.95).value,
-              c.exact("lost_sessions_per_first_failure"), 2.0);
+  EXPECT_NEAR(estimate_ratio(first_hour.summary().lost_sessions, 0.95).value,
+              c.exact_value("lost_sessions_per_first_failure"), 2.0);
 }
 
 TEST(ReferenceCase, J02_SessionsPinnedToServers) {
-  const Case c("J02");
-  const Answer a = ask(j02(), steady(1, 20'000));
+  const ReferenceValues c("J02");
+  const SimulatedTopology a = run_topology(j02_expiring_sessions(), steady_campaign(1, 20'000));
   const ServiceSummary& s = a.summary();
-  const Estimate lost = mean_of(s.lost_sessions, a);
-  c.agrees(lost, "lost_sessions_per_year");
-  const double begun = 20.0 * s.sessions_open_s / static_cast<double>(a.outcome.summary.runs);
-  const double factor = 1.0 / begun;
-  c.agrees({lost.value * factor, lost.low * factor, lost.high * factor}, "P(session lost)");
-  // Whoever lives ends at rate 1 / length, so as many live as end in that time.
-  const double alive = (begun - lost.value) / kYear_s * 1800.0;
-  EXPECT_NEAR(alive, c.exact("mean_sessions_alive"), 1e-4 * alive);
+  const Estimate lost = mean_per_run(s.lost_sessions, a);
+  c.expect_estimate(lost, "lost_sessions_per_year");
+  const double sessions_started =
+      20.0 * s.sessions_open_s / static_cast<double>(a.outcome.summary.runs);
+  const double factor = 1.0 / sessions_started;
+  c.expect_estimate({lost.value * factor, lost.low * factor, lost.high * factor},
+                    "P(session lost)");
+  // Sessions end normally at rate 1 / length, so mean open sessions = completion rate × length.
+  const double mean_open_sessions = (sessions_started - lost.value) / kYear_s * 1800.0;
+  EXPECT_NEAR(mean_open_sessions, c.exact_value("mean_sessions_alive"), 1e-4 * mean_open_sessions);
 }
 
 }  // namespace

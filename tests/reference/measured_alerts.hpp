@@ -1,5 +1,5 @@
-// Trials with Prometheus and Alertmanager, simulated: when a notice tells of a fault, and of its
-// end.
+// Simulates the trials with Prometheus and Alertmanager: the delays until a fault and its
+// resolution are notified.
 #pragma once
 
 #include <functional>
@@ -8,70 +8,74 @@
 #include <string>
 #include <vector>
 
-#include "engine/run/simulate.hpp"
+#include "engine/run/simulator.hpp"
 #include "tests/reference/measured.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::test {
 
-/// Each trial begins at a random moment; what is done to a server is done by the test.
-class AlertTrials {
+/// Simulates alerting trials, each of which injects a server fault at a random time.
+class AlertSimulator {
  public:
-  struct Trial {
-    std::optional<double> notice_s;    ///< from the fault; none: there was none
-    std::optional<double> resolved_s;  ///< from the end of the fault
+  struct AlertTimes {
+    std::optional<double> notified_s;  ///< measured from the fault; nullopt: no notification
+    std::optional<double> resolved_s;  ///< measured from the end of the fault
   };
-  explicit AlertTrials(const std::string& file) {
+  explicit AlertSimulator(const std::string& file) {
     std::ifstream in(file);
-    const Loaded loaded =
+    const LoadResult loaded =
         load_topology(file, std::string(std::istreambuf_iterator<char>(in), {}), {});
-    if (!loaded.topology) throw std::runtime_error(render(loaded.diagnostics, loaded.source));
+    if (!loaded.topology)
+      throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
     system_ = compile(*loaded.topology);
     for (std::uint32_t i = 0; i < system_->model->cells.size(); ++i) {
-      if (system_->model->cells[i].name == "alert/down/s-2/told") told_ = CellId(i);
+      if (system_->model->cells[i].name == "alert/down/s-2/told") notified_cell_ = CellId(i);
     }
   }
 
-  /// `fault`: the mode in which the second server fails. The first one fails long before, if the
-  /// group is to be firing. `lasts_s`: the length of the fault; none: as the script of the trials
-  /// did, 0.2 s to 15 s more than until the notice.
-  std::vector<Trial> run(const std::string& fault, bool firing, std::function<double()> lasts_s) {
+  /// Fails the second server in mode `fault` for `draw_duration_s()` seconds. If that function is
+  /// empty, the fault ends 0.2 s to 15 s after the notification, as in the real trials. With
+  /// `group_is_firing`, the first server has failed long before.
+  std::vector<AlertTimes> run_trials(const std::string& fault, bool group_is_firing,
+                                     const std::function<double()>& draw_duration_s) {
     Simulator simulator(*system_->model, {});
-    std::vector<Trial> all;
+    std::vector<AlertTimes> all;
     for (std::uint32_t run = 0; run < 20'000; ++run) {
-      simulator.begin(run);
-      if (firing) {
+      simulator.begin_run(run);
+      if (group_is_firing) {
         simulator.advance(uniform_(random_) * 60.0);
-        simulator.inject(mode("s-1/kill"));
+        simulator.inject_failure(find_mode("s-1/kill"));
       }
-      const double begins_s = 200.0 + uniform_(random_) * 60.0;
-      simulator.advance(begins_s);
-      simulator.inject(mode("s-2/" + fault));
-      Trial trial;
-      const auto until_told = [&](bool told, double until_s) {
-        while ((simulator.cell(told_) != 0) != told && simulator.step(until_s)) {
+      const double fault_start_s = 200.0 + uniform_(random_) * 60.0;
+      simulator.advance(fault_start_s);
+      simulator.inject_failure(find_mode("s-2/" + fault));
+      AlertTimes trial;
+      const auto run_until = [&](bool notified, double until_s) {
+        while ((simulator.cell(notified_cell_) != 0) != notified && simulator.step(until_s)) {
         }
-        return simulator.now().now_s;
+        return simulator.current_state().now_s;
       };
-      double ends_s = begins_s + (lasts_s ? lasts_s() : 0.0);
-      const double told_s = until_told(true, lasts_s ? ends_s : begins_s + 60.0);
-      if (!lasts_s) ends_s = told_s + 0.2 + 14.8 * uniform_(random_);
-      if (simulator.cell(told_) != 0) trial.notice_s = told_s - begins_s;
-      simulator.advance(ends_s);
-      simulator.mend(mode("s-2/" + fault));
-      if (!trial.notice_s) {  // it may be on its way
-        const double late_s = until_told(true, ends_s + 30.0);
-        if (simulator.cell(told_) != 0) trial.notice_s = late_s - begins_s;
+      double fault_end_s = fault_start_s + (draw_duration_s ? draw_duration_s() : 0.0);
+      const double notified_at_s =
+          run_until(true, draw_duration_s ? fault_end_s : fault_start_s + 60.0);
+      if (!draw_duration_s) fault_end_s = notified_at_s + 0.2 + 14.8 * uniform_(random_);
+      if (simulator.cell(notified_cell_) != 0) trial.notified_s = notified_at_s - fault_start_s;
+      simulator.advance(fault_end_s);
+      simulator.finish_repair(find_mode("s-2/" + fault));
+      if (!trial.notified_s) {  // a notification may still be pending
+        const double late_notification_s = run_until(true, fault_end_s + 30.0);
+        if (simulator.cell(notified_cell_) != 0)
+          trial.notified_s = late_notification_s - fault_start_s;
       }
-      trial.resolved_s = until_told(false, ends_s + 60.0) - ends_s;
-      simulator.end();
+      trial.resolved_s = run_until(false, fault_end_s + 60.0) - fault_end_s;
+      simulator.end_run();
       all.push_back(trial);
     }
     return all;
   }
 
  private:
-  ModeId mode(const std::string& name) const {
+  ModeId find_mode(const std::string& name) const {
     const std::vector<Mode>& modes = system_->model->modes;
     const auto at = std::find_if(modes.begin(), modes.end(),
                                  [&](const Mode& mode) { return mode.name == name; });
@@ -79,43 +83,48 @@ class AlertTrials {
   }
 
   std::unique_ptr<System> system_;
-  CellId told_{};
+  CellId notified_cell_{};
   std::mt19937_64 random_{1};
   std::uniform_real_distribution<double> uniform_{0.0, 1.0};
 };
 
-inline std::vector<Comparison> compare_alerts(const std::string& directory) {
-  struct Set {
-    const char* cell;
+inline std::vector<TrialComparison> compare_alerts(const std::string& directory) {
+  struct AlertScenario {
+    const char* csv_key;
     const char* fault;
-    const char* name;
+    const char* description;
   };
-  AlertTrials trials(directory + "/prometheus.yaml");
-  std::vector<Comparison> all;
-  for (const Set& set : {Set{"new_group", "kill", "Prometheus, one server killed"},
-                         Set{"new_group", "hang", "Prometheus, one server stopped"},
-                         Set{"firing_group", "kill", "Prometheus, a second one killed"}}) {
-    std::vector<double> notices;
+  AlertSimulator trials(directory + "/prometheus.yaml");
+  std::vector<TrialComparison> all;
+  for (const AlertScenario& scenario :
+       {AlertScenario{"new_group", "kill", "Prometheus, one server killed"},
+        AlertScenario{"new_group", "hang", "Prometheus, one server stopped"},
+        AlertScenario{"firing_group", "kill", "Prometheus, a second one killed"}}) {
+    std::vector<double> notification_delays;
     std::vector<double> resolved;
-    for (const auto& trial : trials.run(set.fault, set.cell == std::string("firing_group"), {})) {
-      notices.push_back(trial.notice_s.value());
+    for (const auto& trial :
+         trials.run_trials(scenario.fault, scenario.csv_key == std::string("firing_group"), {})) {
+      notification_delays.push_back(trial.notified_s.value());
       resolved.push_back(trial.resolved_s.value());
     }
     const auto measured = [&](const char* name) {
-      return column(directory + "/prometheus.csv", {set.cell, set.fault}, name);
+      return read_csv_column(directory + "/prometheus.csv", {scenario.csv_key, scenario.fault},
+                             name);
     };
-    const auto in = Comparison::In::seconds;
-    all.push_back({set.name, "until the notice, s", in, measured("notice_s"), notices});
-    all.push_back(
-        {set.name, "until the notice of its end, s", in, measured("resolved_notice_s"), resolved});
+    const auto unit = TrialComparison::MeasuredUnit::seconds;
+    all.push_back({scenario.description, "until the notice, s", unit, measured("notice_s"),
+                   notification_delays});
+    all.push_back({scenario.description, "until the notice of its end, s", unit,
+                   measured("resolved_notice_s"), resolved});
   }
-  // Up to Alertmanager 0.31 a group of which all is well lives on for up to 30 s, and what fails
-  // again meanwhile is told at its next notice; of such faults the alert is held, not the notice.
-  std::vector<double> fires = all.front().simulated;
-  for (double& notice_s : fires) notice_s -= 1.0;  // group_wait
+  // Up to Alertmanager 0.31, a resolved group lingers for up to 30 s, which delays the notification
+  // of a repeated fault. For such faults, compare the time at which the alert fires instead.
+  std::vector<double> firing_delays = all.front().simulated;
+  for (double& delay_s : firing_delays) delay_s -= 1.0;  // subtract `group_wait`
   all.push_back({"Prometheus, the same server killed again", "until the alert fires, s",
-                 Comparison::In::seconds,
-                 column(directory + "/prometheus.csv", {"again", "kill"}, "fired_s"), fires});
+                 TrialComparison::MeasuredUnit::seconds,
+                 read_csv_column(directory + "/prometheus.csv", {"again", "kill"}, "fired_s"),
+                 firing_delays});
   return all;
 }
 

@@ -1,10 +1,10 @@
-// Prints docs/trust/measured.md.
+// Prints docs/trust/measured.md, which compares measurements of real software with simulations.
 #include <cstdio>
 #include <exception>
 
 #include <fmt/format.h>
 
-#include "tests/places.hpp"
+#include "tests/paths.hpp"
 #include "tests/reference/measured_alerts.hpp"
 
 namespace nines::test {
@@ -32,21 +32,21 @@ detected between 0.38 s and 0.45 s. One median is therefore 63 ms off.
              "| range measured | simulated | distance | with tolerance | limit |\n"
              "|---|---|---|---|---|---|---|---|---|---|\n");
   const std::string directory = source_path("tests/reference/measured");
-  std::vector<Comparison> all = compare_with_measured(directory);
+  std::vector<TrialComparison> all = compare_with_measured(directory);
   std::ranges::copy(compare_alerts(directory), std::back_inserter(all));
-  for (const Comparison& c : all) {
+  for (const TrialComparison& c : all) {
     const auto range = [&](const std::vector<double>& values) {
       const auto [low, high] = std::minmax_element(values.begin(), values.end());
-      return c.counted() ? fmt::format("{:.0f} – {:.0f}", *low, *high)
-                         : fmt::format("{:.3f} – {:.3f}", *low, *high);
+      return c.is_count() ? fmt::format("{:.0f} – {:.0f}", *low, *high)
+                          : fmt::format("{:.3f} – {:.3f}", *low, *high);
     };
     const auto number = [&](double value) {
-      return c.counted() ? fmt::format("{:.0f}", value) : fmt::format("{:.3f}", value);
+      return c.is_count() ? fmt::format("{:.0f}", value) : fmt::format("{:.3f}", value);
     };
-    fmt::print("| {} | {} | {} | {} | {} | {} | {} | {:.3f} | {:.3f} | {:.3f} |\n", c.what,
-               c.measure, c.measured.size(), number(median(c.measured)),
+    fmt::print("| {} | {} | {} | {} | {} | {} | {} | {:.3f} | {:.3f} | {:.3f} |\n", c.scenario,
+               c.quantity, c.measured.size(), number(median(c.measured)),
                number(median(c.simulated)), range(c.measured), range(c.simulated),
-               ks_distance(c.measured, c.simulated), c.distance(), c.critical());
+               ks_distance(c.measured, c.simulated), c.ks_statistic(), c.ks_critical_value());
   }
 }
 

@@ -1,4 +1,4 @@
-// The reference cases as topologies: simulated in one test, solved exactly in another.
+// The reference cases of public.json as YAML, shared by the simulation and the solver tests.
 #pragma once
 
 #include <cstdio>
@@ -11,22 +11,22 @@
 
 namespace nines::test {
 
-inline std::string one_node(const std::string& failure) {
+inline std::string one_node_yaml(const std::string& failure_keys) {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
          "  node: {kind: node, failures: {f: {" +
-         failure +
+         failure_keys +
          "}}}\n"
          "groups: {g: {policy: active_active, members: node}}\n"
          "services: {s: {from: users, through: g}}\n";
 }
 
-/// Nodes that do not fail, as switches, and links that do: two-terminal reliability from s to t.
-inline std::string network(const std::vector<std::string>& nodes,
-                           const std::vector<std::pair<std::string, std::string>>& links,
-                           const std::function<std::string(std::size_t)>& failure,
-                           const std::string& from, const std::string& to) {
+/// Returns a two-terminal reliability problem from `from` to `to`: links fail, nodes do not.
+inline std::string network_yaml(const std::vector<std::string>& nodes,
+                                const std::vector<std::pair<std::string, std::string>>& links,
+                                const std::function<std::string(std::size_t)>& failure_keys,
+                                const std::string& from, const std::string& to) {
   std::string text =
       "nines: 1\ncomponents:\n  users: {kind: client}\n  target: {kind: node, failures: {}}\n";
   for (const std::string& node : nodes) text += "  " + node + ": {kind: switch, failures: {}}\n";
@@ -34,41 +34,42 @@ inline std::string network(const std::vector<std::string>& nodes,
       "links:\n  at-s: {between: [users, " + from + "]}\n  at-t: {between: [target, " + to + "]}\n";
   for (std::size_t i = 0; i < links.size(); ++i) {
     text += "  e" + std::to_string(i + 1) + ": {between: [" + links[i].first + ", " +
-            links[i].second + "], failures: {f: {" + failure(i) + "}}}\n";
+            links[i].second + "], failures: {f: {" + failure_keys(i) + "}}}\n";
   }
   return text +
          "groups: {g: {policy: active_active, members: target}}\n"
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline const char* const kFiveServers =
+inline const char* const kFiveServersYaml =
     "nines: 1\n"
     "components:\n"
     "  users: {kind: client}\n"
     "  n-[1..5]: {kind: node, capacity: 250/s, failures: {f: {mttf: 700h, mttr: 5h}}}\n"
     "groups: {web: {policy: active_active, members: n-*}}\n";
 
-/// Disks that are replaced at once, in a RAID group that is the whole service.
-inline std::string raid(int disks, const std::string& mttf, const std::string& keys) {
+/// Returns a service on one RAID group, whose failed disks are replaced immediately.
+inline std::string raid_yaml(int disks, const std::string& mttf, const std::string& group_keys) {
   return "nines: 1\ncomponents:\n  users: {kind: client}\n  disk-[1.." + std::to_string(disks) +
          "]:\n    kind: volume\n    failures: {f: {mttf: " + mttf +
          ", time_to_repair: 0s, destroys_data: true}}\n"
          "groups:\n  array: {policy: raid, members: disk-*, restore: exponential(mean=1h), " +
-         keys + "}\nservices: {data: {from: users, through: array}}\n";
+         group_keys + "}\nservices: {data: {from: users, through: array}}\n";
 }
 
-/// Nodes in a quorum group that is the whole service, read and written.
-inline std::string quorum(int nodes, const std::string& failure, const std::string& keys,
-                          const std::string& workload = ", workload: {reads: 10/s, writes: 10/s}") {
+/// Returns a service on one quorum group, by default with both reads and writes.
+inline std::string quorum_yaml(
+    int nodes, const std::string& failure_keys, const std::string& group_keys,
+    const std::string& workload = ", workload: {reads: 10/s, writes: 10/s}") {
   return "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1.." + std::to_string(nodes) +
-         "]: {kind: node, failures: {f: {" + failure +
+         "]: {kind: node, failures: {f: {" + failure_keys +
          "}}}\n"
          "groups: {g: {policy: quorum, members: n-*, " +
-         keys + "}}\nservices: {s: {from: users, through: g" + workload + "}}\n";
+         group_keys + "}}\nservices: {s: {from: users, through: g" + workload + "}}\n";
 }
 
-/// Regions with three nodes each, and one more thing that may fail.
-inline const char* const kThreeRegions = R"(nines: 1
+/// Case G08: three regions, each with three nodes and a component that models a regional outage.
+inline const char* const kThreeRegionsYaml = R"(nines: 1
 components:
   users: {kind: client}
   r-1: {kind: node, failures: {f: {mttf: 5000h, mttr: 3h}}}
@@ -87,24 +88,24 @@ services:
   region: {from: users, through: region-1}
 )";
 
-inline std::string pair_of(const std::string& failure, const std::string& group,
-                           const std::string& head = {}) {
-  return "nines: 1\n" + head +
+inline std::string pair_yaml(const std::string& failure_keys, const std::string& group_keys,
+                             const std::string& extra_sections = {}) {
+  return "nines: 1\n" + extra_sections +
          "components:\n"
          "  users: {kind: client}\n"
          "  n-[1..2]: {kind: node, failures: {f: {" +
-         failure + "}}}\ngroups:\n  g: {members: n-*, " + group +
+         failure_keys + "}}}\ngroups:\n  g: {members: n-*, " + group_keys +
          "}\n"
          "services: {s: {from: users, through: g}}\n";
 }
 
-/// Trivedi's simplification, nothing else failing during a failover, is not ours: a second failure
-/// in 30 s or 10 min of 1,000 h changes the result by some 1e-5 of it.
-inline const char* const kImperfect =
+/// Unlike Trivedi's model, ours allows a second failure during a failover. With failovers of 30 s
+/// or 10 min and an MTTF of 1,000 h, that changes the results by a few parts in 1e5.
+inline const char* const kImperfectCoverageKeys =
     "policy: active_active, detection: perfect, takeover: exponential(mean=30s), automatic: 95 %, "
     "otherwise: exponential(mean=10min)";
 
-inline std::string b01() {
+inline std::string b01_series() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -118,7 +119,7 @@ inline std::string b01() {
          "services: {s: {from: users, through: [edge, apps, data]}}\n";
 }
 
-inline std::string b02() {
+inline std::string b02_parallel_pair() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -127,7 +128,7 @@ inline std::string b02() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b03() {
+inline std::string b03_shared_crew() {
   return "nines: 1\n"
          "crews: {ops: {size: 1}}\n"
          "components:\n"
@@ -137,7 +138,7 @@ inline std::string b03() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b04() {
+inline std::string b04_cold_standby() {
   return "nines: 1\n"
          "crews: {ops: {size: 1}}\n"
          "components:\n"
@@ -147,7 +148,7 @@ inline std::string b04() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b08() {
+inline std::string b08_cold_spare() {
   return "nines: 1\n"
          "crews: {ops: {size: 1}}\n"
          "components:\n"
@@ -157,7 +158,7 @@ inline std::string b08() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b09() {
+inline std::string b09_workstations() {
   return "nines: 1\n"
          "crews: {ops: {size: 1, discipline: preemptive}}\n"
          "components:\n"
@@ -175,7 +176,7 @@ inline std::string b09() {
          "  server: {from: users, through: files}\n";
 }
 
-inline std::string e03() {
+inline std::string e03_three_tiers() {
   return "nines: 1\n"
          "crews: {ops: {size: 1}}\n"
          "components:\n"
@@ -187,12 +188,12 @@ inline std::string e03() {
          "  edge: {policy: active_active, members: lb-*}\n"
          "  web: {policy: active_active, members: web-*, need: 3}\n"
          "  db: {members: db-*, " +
-         std::string(kImperfect) +
+         std::string(kImperfectCoverageKeys) +
          "}\n"
          "services: {s: {from: users, through: [edge, web, db]}}\n";
 }
 
-inline std::string c05() {
+inline std::string c05_three_tier_network() {
   return R"(nines: 1
 components:
   client: {kind: client}
@@ -239,7 +240,7 @@ services: {s: {from: client, through: vip}}
 )";
 }
 
-inline std::string d01() {
+inline std::string d01_beta_factor() {
   return R"(nines: 1
 domains:
   both: {failures: {shock: {time_to_failure: exponential(mean=100000h), strike: {mode: shaken}}}}
@@ -260,7 +261,7 @@ services:
 )";
 }
 
-inline std::string d03() {
+inline std::string d03_three_zones() {
   return R"(nines: 1
 domains:
   region: {failures: {shock: {time_to_failure: exponential(mean=50000h), strike: {mode: shaken}}}}
@@ -284,24 +285,24 @@ services:
 )";
 }
 
-inline std::string c01() {
+inline std::string c01_bridge() {
   const char* const failures[] = {"mttf: 1000h, mttr: 10h", "mttf: 800h, mttr: 20h",
                                   "mttf: 500h, mttr: 50h", "mttf: 1200h, mttr: 8h",
                                   "mttf: 900h, mttr: 15h"};
-  return network(
+  return network_yaml(
       {"s", "a", "b", "t"}, {{"s", "a"}, {"s", "b"}, {"a", "b"}, {"a", "t"}, {"b", "t"}},
       [&](std::size_t i) { return failures[i]; }, "s", "t");
 }
 
-inline std::string c02() {
-  return network(
+inline std::string c02_complete_graph() {
+  return network_yaml(
       {"n1", "n2", "n3", "n4"},
       {{"n1", "n2"}, {"n1", "n3"}, {"n1", "n4"}, {"n2", "n3"}, {"n2", "n4"}, {"n3", "n4"}},
       [](std::size_t) { return "mttf: 900h, mttr: 100h"; }, "n1", "n4");
 }
 
-/// From a0.
-inline std::string c03(const std::string& to) {
+/// Returns a ladder network of five rungs, whose terminals are node a0 and `to`.
+inline std::string c03_ladder(const std::string& to) {
   std::vector<std::string> nodes;
   std::vector<std::pair<std::string, std::string>> links;
   for (int i = 0; i < 5; ++i) {
@@ -313,11 +314,11 @@ inline std::string c03(const std::string& to) {
     links.emplace_back("a" + n, "a" + std::to_string(i + 1));
     links.emplace_back("b" + n, "b" + std::to_string(i + 1));
   }
-  return network(
+  return network_yaml(
       nodes, links, [](std::size_t) { return "mttf: 95h, mttr: 5h"; }, "a0", to);
 }
 
-inline std::string c04(const std::string& failure) {
+inline std::string c04_dodecahedron(const std::string& failure_keys) {
   std::vector<std::string> nodes;
   std::vector<std::pair<std::string, std::string>> links;
   const auto name = [](int i) { return "n" + std::to_string(i); };
@@ -327,11 +328,11 @@ inline std::string c04(const std::string& failure) {
     links.emplace_back(name(i), name(10 + i));
     links.emplace_back(name(10 + i), name(10 + (i + 2) % 10));
   }
-  return network(
-      nodes, links, [&](std::size_t) { return failure; }, "n0", "n5");
+  return network_yaml(
+      nodes, links, [&](std::size_t) { return failure_keys; }, "n0", "n5");
 }
 
-inline std::string d02(int k) {
+inline std::string d02_two_racks(int k) {
   return R"(nines: 1
 domains:
   pdu-[1..2]: {failures: {f: {mttf: 20000h, mttr: 8h}}}
@@ -352,13 +353,13 @@ groups:
          std::to_string(k) + "}\nservices: {s: {from: users, through: g}}\n";
 }
 
-/// `crew`: its keys; empty: every repair by itself.
-inline std::string b10(const std::string& crew, const std::string& a_priority,
-                       const std::string& b_priority) {
+/// `crew_keys` configures the shared repair crew; if it is empty, repairs are independent.
+inline std::string b10_crew_priority(const std::string& crew_keys, const std::string& a_priority,
+                                     const std::string& b_priority) {
   const auto repair = [&](const std::string& priority) {
-    return crew.empty() ? "" : ", repair: {crew: ops" + priority + "}";
+    return crew_keys.empty() ? "" : ", repair: {crew: ops" + priority + "}";
   };
-  return "nines: 1\n" + (crew.empty() ? "" : "crews: {ops: {" + crew + "}}\n") +
+  return "nines: 1\n" + (crew_keys.empty() ? "" : "crews: {ops: {" + crew_keys + "}}\n") +
          "components:\n"
          "  users: {kind: client}\n"
          "  a: {kind: node, failures: {f: {mttf: 1000h, mttr: 10h" +
@@ -371,12 +372,12 @@ inline std::string b10(const std::string& crew, const std::string& a_priority,
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b05() {
-  return pair_of("mttf: 1000h, mttr: 5h, repair: {crew: ops}", kImperfect,
-                 "crews: {ops: {size: 1}}\n");
+inline std::string b05_imperfect_coverage() {
+  return pair_yaml("mttf: 1000h, mttr: 5h, repair: {crew: ops}", kImperfectCoverageKeys,
+                   "crews: {ops: {size: 1}}\n");
 }
 
-inline std::string b07() {
+inline std::string b07_failback() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -389,13 +390,13 @@ inline std::string b07() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b11() {
-  return pair_of("mttf: 700h, mttr: 12h",
-                 "policy: active_standby, automatic: 98 %, "
-                 "otherwise: exponential(mean=1h)");
+inline std::string b11_imperfect_switch() {
+  return pair_yaml("mttf: 700h, mttr: 12h",
+                   "policy: active_standby, automatic: 98 %, "
+                   "otherwise: exponential(mean=1h)");
 }
 
-inline std::string e04() {
+inline std::string e04_stale_pool() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -406,7 +407,7 @@ inline std::string e04() {
          "services: {s: {from: users, through: g, workload: {reads: 1000/s}}}\n";
 }
 
-inline std::string j01() {
+inline std::string j01_sticky_sessions() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -415,7 +416,7 @@ inline std::string j01() {
          "services: {s: {from: users, through: g, workload: {sessions: 10000}}}\n";
 }
 
-inline std::string j02() {
+inline std::string j02_expiring_sessions() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -425,13 +426,13 @@ inline std::string j02() {
          "30min}}}\n";
 }
 
-inline std::string b06() {
-  return pair_of("mttf: 500h, mttr: 8h",
-                 "policy: active_standby, detection: perfect, takeover: 3min");
+inline std::string b06_fixed_failover() {
+  return pair_yaml("mttf: 500h, mttr: 8h",
+                   "policy: active_standby, detection: perfect, takeover: 3min");
 }
 
-/// Its unit of time is an hour; what fails is never repaired.
-inline std::string c06() {
+/// Returns a published fault tree without repair, taking its unit of time as one hour.
+inline std::string c06_fault_tree() {
   std::string text = "nines: 1\ncomponents:\n  users: {kind: client}\n";
   const double ln2 = 0.6931471805599453;
   const double rates[] = {ln2, ln2, 0.2, ln2, 0.6, 1.0};
@@ -441,7 +442,7 @@ inline std::string c06() {
     text += "  x" + std::to_string(i + 1) + ": {kind: node, failures: {f: {mttf: " + mean +
             "h, time_to_repair: never}}}\n";
   }
-  // The system works while x1, or both of x2 and x3, or all of x4 to x6 work.
+  // The system is up while x1 is up, or both x2 and x3, or all of x4 to x6.
   return text +
          "groups:\n"
          "  two: {policy: active_active, members: [x2, x3], need: 2}\n"
@@ -450,7 +451,7 @@ inline std::string c06() {
          "services: {s: {from: users, through: top}}\n";
 }
 
-inline std::string h01() {
+inline std::string h01_four_replicas() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -459,9 +460,9 @@ inline std::string h01() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-/// Two ways to fail at half the rate each: a mode for each. Which of them it is was drawn at the
-/// failure; competing clocks draw it just so.
-inline std::string h02(int scale) {
+/// The reference picks one of two repair times at each failure. Two competing failure modes, each
+/// at half the rate, are equivalent.
+inline std::string h02_large_system(int scale) {
   const auto failures = [&](int hours) {
     const std::string mttf = std::to_string(2 * hours * scale) + "h";
     return "failures: {short: {mttf: " + mttf + ", mttr: 1h}, long: {mttf: " + mttf +
@@ -470,11 +471,11 @@ inline std::string h02(int scale) {
   std::string components;
   std::string groups;
   std::string through;
-  const auto add = [&](const std::string& name, int count, int hours, int need) {
+  const auto add = [&](const std::string& name, int count, int hours, int min_healthy) {
     components += "  " + name + "-[1.." + std::to_string(count) + "]: {kind: node, " +
                   failures(hours) + "}\n";
     groups += "  " + name + ": {policy: active_active, members: " + name +
-              "-*, need: " + std::to_string(need) + "}\n";
+              "-*, need: " + std::to_string(min_healthy) + "}\n";
     through += (through.empty() ? "" : ", ") + name;
   };
   for (const char* name : {"pa", "pb", "ca", "cb"}) add(name, 2, 2000, 1);
@@ -483,7 +484,7 @@ inline std::string h02(int scale) {
          "services: {s: {from: users, through: [" + through + "]}}\n";
 }
 
-inline std::string h03() {
+inline std::string h03_shared_crew() {
   return "nines: 1\n"
          "crews: {ops: {size: 1, discipline: shared}}\n"
          "components:\n"
@@ -498,9 +499,9 @@ inline std::string h03() {
          "services: {s: {from: users, through: [processors, controllers, disks]}}\n";
 }
 
-/// Two copies of a database; `mode` of failure of each, and keys of the group.
-inline std::string copies(const std::string& mode, const std::string& keys,
-                          const std::string& workload) {
+/// Returns a database service with one primary and one replica.
+inline std::string replica_pair_yaml(const std::string& failure_keys, const std::string& group_keys,
+                                     const std::string& workload) {
   return fmt::format(
       "nines: 1\n"
       "components:\n"
@@ -509,7 +510,7 @@ inline std::string copies(const std::string& mode, const std::string& keys,
       "groups:\n"
       "  db: {{policy: primary_replica, members: db-*, {}}}\n"
       "services: {{s: {{from: users, through: db, workload: {{{}}}}}}}\n",
-      mode, keys, workload);
+      failure_keys, group_keys, workload);
 }
 
 }  // namespace nines::test

@@ -1,6 +1,6 @@
-// Prints tests/snapshots/generated.yaml: few generated topologies that together have nearly all keys
-// and pairs of mechanisms that were met among thousands, and some that `solve` answers.
-// `nines_choose [DRAFTS]`
+// `nines_choose [SEEDS]` prints tests/snapshots/generated.yaml. From thousands of generated
+// topologies it picks a few that cover nearly all keys and pairs of mechanisms, plus some that
+// `nines solve` can solve.
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
@@ -9,126 +9,129 @@
 #include "studies/estimate/campaign.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "tests/models/generated_topology.hpp"
+#include "tests/models/generated/topology_generator.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::test {
 namespace {
 
-constexpr double kQuick_s = 0.02;  // for the runs of `is_quick`
+constexpr double kTimeLimit_s = 0.02;  // wall-clock limit of `runs_quickly`
 
-struct Candidate {
+struct CandidateTopology {
   std::string name;
   std::string text;
   std::vector<std::size_t> features;
 };
 
-/// Some short runs; says how long they took.
-double run_seconds(const Topology& topology) {
-  const auto began = std::chrono::steady_clock::now();
+/// Compiles the topology, simulates four short runs, and returns the wall-clock seconds taken.
+double time_short_runs(const Topology& topology) {
+  const auto start = std::chrono::steady_clock::now();
   const auto system = compile(topology);
-  Campaign campaign = campaign_for(topology);
+  Campaign campaign = default_campaign(topology);
   campaign.runs = 4;
   campaign.threads = 1;
   campaign.horizon_s = 90 * 86'400.0;
-  campaign.time_limit_s = 5 * kQuick_s;
+  campaign.time_limit_s = 5 * kTimeLimit_s;
   run_campaign(*system, campaign);
-  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-  return took.count();
+  const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
+  return elapsed.count();
 }
 
-/// Whether a few runs of a draft take no time. A draft that cannot be run shows a fault of the
-/// program, and is printed as small as it can be.
-bool is_quick(GeneratedTopology& draft) {
+/// Returns true if a few runs finish within the time limit. An exception indicates a bug in nines,
+/// so the topology is then shrunk to a minimal example and printed.
+bool runs_quickly(GeneratedTopology& generated) {
   try {
-    return run_seconds(draft.topology()) < kQuick_s;
+    return time_short_runs(generated.topology()) < kTimeLimit_s;
   } catch (const std::exception& error) {
-    const std::string what = error.what();
-    draft.shrink([](const Topology& topology) {
+    const std::string message = error.what();
+    generated.shrink([](const Topology& topology) {
       try {
-        run_seconds(topology);
+        time_short_runs(topology);
         return false;
       } catch (const std::exception&) {
         return true;
       }
     });
-    std::fprintf(stderr, "%s\n%s\n", what.c_str(), draft.text().c_str());
+    std::fprintf(stderr, "%s\n%s\n", message.c_str(), generated.text().c_str());
     return false;
   }
 }
 
-/// Whether `solve` has an answer, which needs few states.
-bool is_solved(GeneratedTopology& draft) {
-  ExactQuestion question;
-  question.most_states = question.most_states_of_whole = 1'500;
+/// Returns true if the exact solver can solve the topology within 1,500 states.
+bool is_solvable(GeneratedTopology& generated) {
+  ExactRequest request;
+  request.max_states = request.max_single_chain_states = 1'500;
   try {
-    return !solve(*compile(draft.topology(), Laws::memoryless), question).services.empty();
+    return !solve_exact(*compile(generated.topology(), DistributionForm::memoryless), request)
+                .services.empty();
   } catch (const std::exception&) {
     return false;
   }
 }
 
-class Features {
+class FeatureIndex {
  public:
-  /// Keys, and pairs of mechanisms, by numbers.
-  std::vector<std::size_t> of(const GeneratedTopology& draft) {
-    std::vector<std::size_t> found;
-    for (const std::string& key : draft.keys()) found.push_back(number(key));
-    const std::set<std::string> mechanisms = draft.keys(true);
+  /// Returns an id for each key and each pair of mechanisms that the topology uses.
+  std::vector<std::size_t> feature_ids(const GeneratedTopology& generated) {
+    std::vector<std::size_t> ids;
+    for (const std::string& key : generated.keys()) ids.push_back(id_of(key));
+    const std::set<std::string> mechanisms = generated.keys(true);
     for (auto a = mechanisms.begin(); a != mechanisms.end(); ++a) {
       for (auto b = std::next(a); b != mechanisms.end(); ++b)
-        found.push_back(number(*a + " with " + *b));
+        ids.push_back(id_of(*a + " with " + *b));
     }
-    return found;
+    return ids;
   }
-  std::size_t size() const { return numbers_.size(); }
+  std::size_t size() const { return ids_.size(); }
 
  private:
-  std::size_t number(const std::string& feature) {
-    return numbers_.try_emplace(feature, numbers_.size()).first->second;
+  std::size_t id_of(const std::string& feature) {
+    return ids_.try_emplace(feature, ids_.size()).first->second;
   }
-  std::map<std::string, std::size_t> numbers_;
+  std::map<std::string, std::size_t> ids_;
 };
 
-/// One after the other the one with most that none before it has.
-void print_best(std::vector<Candidate> left, std::size_t features, std::size_t most) {
-  std::vector<bool> covered(features, false);
-  std::size_t all = 0;
-  for (std::size_t chosen = 0; chosen < most; ++chosen) {
-    const auto gain = [&](const Candidate& c) {
+/// Greedy set cover: repeatedly prints the candidate with the most features not yet covered.
+void print_greedy_cover(std::vector<CandidateTopology> candidates, std::size_t feature_count,
+                        std::size_t max_chosen) {
+  std::vector<bool> covered(feature_count, false);
+  std::size_t covered_count = 0;
+  for (std::size_t chosen = 0; chosen < max_chosen; ++chosen) {
+    const auto gain = [&](const CandidateTopology& c) {
       return std::count_if(c.features.begin(), c.features.end(),
                            [&](std::size_t f) { return !covered[f]; });
     };
-    Candidate* best = nullptr;
-    std::ptrdiff_t most_new = 0;
-    for (Candidate& c : left) {
-      if (const std::ptrdiff_t fresh = gain(c); fresh > most_new) {
+    CandidateTopology* best = nullptr;
+    std::ptrdiff_t best_gain = 0;
+    for (CandidateTopology& c : candidates) {
+      if (const std::ptrdiff_t new_features = gain(c); new_features > best_gain) {
         best = &c;
-        most_new = fresh;
+        best_gain = new_features;
       }
     }
     if (best == nullptr) break;
     for (const std::size_t f : best->features) covered[f] = true;
-    all += static_cast<std::size_t>(most_new);
+    covered_count += static_cast<std::size_t>(best_gain);
     std::printf("--- # %s\n%s", best->name.c_str(), best->text.c_str());
     best->features.clear();
   }
-  std::fprintf(stderr, "%zu of %zu keys and pairs of mechanisms\n", all, features);
+  std::fprintf(stderr, "%zu of %zu keys and pairs of mechanisms\n", covered_count, feature_count);
 }
 
-/// Of drafts with so many tries to add something those that together have most, if each is `good`.
-void choose(std::uint64_t drafts, int tries, std::size_t most, bool (*good)(GeneratedTopology&)) {
+/// Generates a topology per seed, and prints a covering subset of those that pass `accept`.
+void choose_and_print(std::uint64_t seed_count, int additions, std::size_t max_chosen,
+                      bool (*accept)(GeneratedTopology&)) {
   const std::vector<Policy>& policies = all_policies();
-  Features features;
-  std::vector<Candidate> candidates;
-  for (std::uint64_t seed = 0; seed < drafts; ++seed) {
+  FeatureIndex features;
+  std::vector<CandidateTopology> candidates;
+  for (std::uint64_t seed = 0; seed < seed_count; ++seed) {
     const Policy& policy = policies[seed % policies.size()];
-    GeneratedTopology draft(seed, policy, tries);
-    if (draft.text().empty() || !good(draft)) continue;
-    candidates.push_back({fmt::format("{}-{}-{}", policy.record.name, tries, seed), draft.text(),
-                          features.of(draft)});
+    GeneratedTopology generated(seed, policy, additions);
+    if (generated.text().empty() || !accept(generated)) continue;
+    candidates.push_back({fmt::format("{}-{}-{}", policy.schema.name, additions, seed),
+                          generated.text(), features.feature_ids(generated)});
   }
-  print_best(std::move(candidates), features.size(), most);
+  print_greedy_cover(std::move(candidates), features.size(), max_chosen);
 }
 
 }  // namespace
@@ -136,7 +139,7 @@ void choose(std::uint64_t drafts, int tries, std::size_t most, bool (*good)(Gene
 
 int main(int argc, char** argv) {
   using namespace nines::test;
-  const std::uint64_t drafts = argc > 1 ? std::strtoull(argv[1], nullptr, 10) : 2000;
-  choose(drafts, 30, 140, is_quick);
-  choose(drafts, 8, 60, is_solved);
+  const std::uint64_t seed_count = argc > 1 ? std::strtoull(argv[1], nullptr, 10) : 2000;
+  choose_and_print(seed_count, 30, 140, runs_quickly);
+  choose_and_print(seed_count, 8, 60, is_solvable);
 }

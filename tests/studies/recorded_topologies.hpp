@@ -1,26 +1,26 @@
-// The small topologies whose figures are recorded. Together they use every mechanism.
+// Small topologies whose results are recorded for regression tests. They cover every mechanism.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "tests/files.hpp"
-#include "tests/places.hpp"
+#include "tests/paths.hpp"
 
 namespace nines::test {
 
-/// Each text has its name as a comment in the first line.
+/// Returns the YAML text of each topology. Its first line is a comment with the topology's name.
 inline std::vector<std::string> recorded_topologies() {
-  std::vector<std::string> all;
-  for (const char* name : {"tests/snapshots/written.yaml", "tests/snapshots/generated.yaml"}) {
-    const std::string text = content(source_path(name));
-    for (std::size_t at = text.find("--- # "); at != std::string::npos;) {
-      const std::size_t next = text.find("--- # ", at + 1);
-      all.push_back(text.substr(at + 4, next - at - 4));
-      at = next;
+  std::vector<std::string> texts;
+  for (const char* path : {"tests/snapshots/written.yaml", "tests/snapshots/generated.yaml"}) {
+    const std::string text = file_contents(source_path(path));
+    for (std::size_t start = text.find("--- # "); start != std::string::npos;) {
+      const std::size_t next = text.find("--- # ", start + 1);
+      texts.push_back(text.substr(start + 4, next - start - 4));
+      start = next;
     }
   }
-  return all;
+  return texts;
 }
 
 }  // namespace nines::test

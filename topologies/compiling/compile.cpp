@@ -7,165 +7,176 @@
 #include <fmt/format.h>
 
 #include "models/catalogue/catalogue.hpp"
+#include "models/mechanisms/autoscaling.hpp"
 #include "models/mechanisms/crew.hpp"
 #include "models/mechanisms/detection.hpp"
 #include "models/mechanisms/domains.hpp"
+#include "models/mechanisms/maintenance.hpp"
 #include "models/mechanisms/provisioning.hpp"
 #include "models/mechanisms/release.hpp"
-#include "models/mechanisms/scaling.hpp"
-#include "models/mechanisms/script.hpp"
+#include "models/mechanisms/scripted_faults.hpp"
 #include "models/mechanisms/sessions.hpp"
-#include "models/mechanisms/work.hpp"
 #include "topologies/compiling/costs.hpp"
 #include "topologies/compiling/hosting.hpp"
 #include "topologies/compiling/loads.hpp"
 #include "topologies/compiling/longest_repair.hpp"
+#include "topologies/compiling/maintenance.hpp"
 #include "topologies/compiling/memoryless.hpp"
+#include "topologies/compiling/network_graph.hpp"
 #include "topologies/compiling/on_call.hpp"
-#include "topologies/compiling/people.hpp"
-#include "topologies/compiling/repeats.hpp"
-#include "topologies/compiling/service_parts.hpp"
+#include "topologies/compiling/operators.hpp"
+#include "topologies/compiling/schedule_period.hpp"
+#include "topologies/compiling/service_groups.hpp"
 #include "topologies/compiling/shards.hpp"
-#include "topologies/compiling/work.hpp"
-#include "topologies/compiling/writes.hpp"
+#include "topologies/compiling/write_sources.hpp"
 
 namespace nines {
 namespace {
 
-/// Compiles the parts of a topology in the order in which they read one another.
 class Compiler {
  public:
-  Compiler(const Topology& topology, ByHand by_hand, Overload overload, System& system,
-           ModelBuilder& model)
+  Compiler(const Topology& topology, ManualFaults manual_faults, OverloadEffect overload,
+           System& system, ModelBuilder& model)
       : topology_(topology),
-        by_hand_(by_hand),
+        manual_faults_(manual_faults),
         overload_(overload),
         system_(system),
         model_(model) {}
 
-  void compile(NetworkSizes simple) {
+  void compile(NetworkThresholds size_limits) {
     for (std::size_t c = 0; c < topology_.components.size(); ++c) compile_component(c);
-    find_linked();
+    set_network_flags();
     system_.groups.resize(topology_.groups.size());
-    done_component_.assign(topology_.components.size(), 0);
-    done_group_.assign(topology_.groups.size(), 0);
-    kept_by_.assign(topology_.groups.size(), kNone<SignalId>);
+    component_finished_.assign(topology_.components.size(), 0);
+    group_finished_.assign(topology_.groups.size(), 0);
+    any_has_data_.assign(topology_.groups.size(), kNone<SignalId>);
     for (std::size_t c = 0; c < topology_.components.size(); ++c) finish_component(c);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) finish_group(g);
     compile_crews();
     prepare_alerts(topology_, system_);
-    const std::function<SignalId(Ref)> usable = [&](Ref ref) { return signal_of(ref); };
-    compile_repair_starts(topology_, usable, system_, model_);
+    const std::function<SignalId(EntityRef)> availability = [&](EntityRef ref) {
+      return availability_of(ref);
+    };
+    compile_repair_starts(topology_, availability, system_, model_);
     compile_domains();
-    compile_script();
+    compile_faults();
     compile_hosts(
-        topology_, hosted_, [&](std::size_t g) { return stands(g); }, system_, model_);
-    CouldServe could_serve;
-    const Graph graph = this->graph(simple);
+        topology_, hosted_, [&](std::size_t g) { return group_available(g); }, system_, model_);
+    CouldServeSignals could_serve;
+    const NetworkGraph graph = build_network_graph(topology_, system_, is_networked_, size_limits);
     connect_groups(graph);
-    system_.services = compile_services(service_specs(), graph, model_, could_serve);
-    for (std::size_t g = 0; g < topology_.groups.size(); ++g) react(g, graph, could_serve);
-    Remedies remedies;
-    for (const TopologyWork& work : topology_.work) {
-      const std::optional<Remedy> remedy = compile_work(work, topology_, system_, model_);
-      if (remedy) remedies.emplace_back(&work, *remedy);
+    system_.services = compile_services(build_service_specs(), graph, model_, could_serve);
+    for (std::size_t g = 0; g < topology_.groups.size(); ++g) compile_policy(g, graph, could_serve);
+    ReleaseRollbacks rollbacks;
+    for (const PlannedWork& work : topology_.planned_work) {
+      const std::optional<RollbackTimers> rollback =
+          compile_maintenance(work, topology_, system_, model_);
+      if (rollback) rollbacks.emplace_back(&work, *rollback);
     }
-    compile_people(topology_, system_, model_);
-    compile_on_call(topology_, usable, repairs_, remedies, system_, model_);
+    compile_operator_faults(topology_, system_, model_);
+    compile_on_call(topology_, availability, repair_jobs_, rollbacks, system_, model_);
     std::vector<SignalId> roles;
     for (const CompiledGroup& group : system_.groups) {
       for (const CompiledGroup::Member& member : group.members) {
-        if (member.active != kNone<CellId>) roles.push_back(model_.flag(member.active));
+        if (member.active != kNone<CellId>) roles.push_back(model_.nonzero_signal(member.active));
       }
-      roles.insert(roles.end(), group.pauses.begin(), group.pauses.end());
+      roles.insert(roles.end(), group.pause_conditions.begin(), group.pause_conditions.end());
     }
-    for (CompiledService& service : system_.services) service.roles = roles;
-    describe_services(topology_, system_);
+    for (CompiledService& service : system_.services) service.role_signals = roles;
+    set_service_groups(topology_, system_);
     for (const CompiledGroup& group : system_.groups) {
-      for (const auto& [signal, what] : group.waits) model_.observe(signal);
-      for (const auto& watched : group.failovers.watched) model_.observe(watched.unnoticed);
-      if (group.failovers.split != kNone<SignalId>) model_.observe(group.failovers.split);
+      for (const auto& [signal, label] : group.waits) model_.observe(signal);
+      for (const auto& watched : group.failovers.monitored)
+        model_.observe(watched.no_undetected_failure);
+      if (group.failovers.no_split_brain != kNone<SignalId>)
+        model_.observe(group.failovers.no_split_brain);
     }
     for (CompiledService& service : system_.services) {
-      if (!service.part_of) add_sessions(service);
+      if (!service.parent) add_sessions(service);
     }
   }
 
  private:
-  /// With the failure modes that scripted faults add, and one for faults by hand.
+  /// Compiles component `c`, adding failure modes for scripted, operator and manual faults.
   void compile_component(std::size_t c) {
-    const TopologyComponent& of = topology_.components[c];
-    const Settings* settings = of.settings.get();
-    std::optional<Settings> scripted;
-    const auto count = [&](const std::string& name) {
+    const TopologyComponent& spec = topology_.components[c];
+    const Settings* settings = spec.settings.get();
+    std::optional<Settings> extended;
+    const auto count_modes = [&](const std::string& name) {
       const auto& entries = settings->table("failures");
-      return std::ranges::count_if(entries,
-                                   [&](const Entry& e) { return e.name.name.starts_with(name); });
+      return std::ranges::count_if(
+          entries, [&](const TableEntry& e) { return e.name.name.starts_with(name); });
     };
-    const auto add = [&](std::string name, Settings mode) {
-      if (!scripted) scripted = *settings;
-      settings = &*scripted;
-      auto& table = scripted->values["failures"].value;
-      if (!std::holds_alternative<std::vector<Entry>>(table)) table = std::vector<Entry>{};
-      std::get<std::vector<Entry>>(table).push_back({{std::move(name), {}}, std::move(mode)});
+    const auto add_mode = [&](std::string name, Settings mode) {
+      if (!extended) extended = *settings;
+      settings = &*extended;
+      auto& table = extended->values["failures"].value;
+      if (!std::holds_alternative<std::vector<TableEntry>>(table))
+        table = std::vector<TableEntry>{};
+      std::get<std::vector<TableEntry>>(table).push_back({{std::move(name), {}}, std::move(mode)});
     };
     for (const TopologyFault& fault : topology_.faults) {
       if (fault.component != c) continue;
       std::string name = "scripted";
       if (fault.settings.has("mode")) name += " " + fault.settings.text("mode");
-      if (const auto others = count(name); others > 0) name += fmt::format(" {}", others + 1);
-      add(std::move(name), fault.mode);
+      if (const auto count = count_modes(name); count > 0) name += fmt::format(" {}", count + 1);
+      add_mode(std::move(name), fault.failure_mode);
     }
-    for (const auto& [name, mode] : by_people_[c]) add(name, mode);
-    if (by_hand_ == ByHand::yes && !of.is(Part::client)) add(kByHand, mode_by_hand());
-    system_.components.push_back(of.kind->compile(of.name, *settings, model_, repairs_));
+    for (const auto& [name, mode] : operator_modes_[c]) add_mode(name, mode);
+    if (manual_faults_ == ManualFaults::yes && !spec.has_network_role(NetworkRole::client))
+      add_mode(kManualFaultMode, manual_fault_settings());
+    system_.components.push_back(spec.kind->compile(spec.name, *settings, model_, repair_jobs_));
   }
 
-  void compile_script() {
-    std::map<std::size_t, std::size_t> next;  // by component: how many of its faults are done
+  void compile_faults() {
+    std::map<std::size_t, std::size_t> faults_done;  // keyed by component index
     std::vector<ScriptedFault> faults;
     for (const TopologyFault& fault : topology_.faults) {
       const CompiledComponent& component = system_.components[fault.component];
-      const std::size_t own =
+      const std::size_t first_scripted =
           topology_.components[fault.component].settings->table("failures").size();
-      const CompiledMode& mode = component.modes[own + next[fault.component]++];
-      if (!fault.with_previous) {
+      const CompiledMode& mode = component.modes[first_scripted + faults_done[fault.component]++];
+      if (!fault.same_entry_as_previous) {
         faults.push_back(
             {component.name + "/" + mode.name + " begins", schedule_of(fault.settings)});
       }
       faults.back().modes.push_back(mode.id);
-      model_.govern(component.id);
+      model_.mark_controlled(component.id);
     }
-    nines::compile_script(faults, model_);
-    system_.scripted = !topology_.faults.empty() || load_grows(topology_) ||
-                       has_stages(topology_) || comes_once(topology_);
-    system_.repeats_after_s = nines::repeats_after_s(topology_);
+    nines::compile_scripted_faults(faults, model_);
+    system_.has_scripted_events = !topology_.faults.empty() || has_load_growth(topology_) ||
+                                  has_scaling_stages(topology_) || has_one_off_event(topology_);
+    system_.longest_period_s = nines::longest_period_s(topology_);
   }
 
-  void find_linked() {
-    networked_ = topology_.networked();
-    const std::set<std::size_t> linked = topology_.linked();
+  void set_network_flags() {
+    is_networked_ = topology_.has_links();
+    const std::set<std::size_t> linked = topology_.link_endpoints();
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
       CompiledComponent& component = system_.components[c];
-      const TopologyComponent& of = topology_.components[c];
-      component.forwards = of.forwards;
-      component.bridges =
-          component.forwards && (!of.is(Part::forwarder) || of.kind->record.name == "switch");
-      // Power knows no paths, and a link is there or not; nor does what is attached directly.
-      component.attached =
-          (!of.in_graph() && !of.is(Part::stream)) || (of.is(Part::storage) && !linked.contains(c));
+      const TopologyComponent& spec = topology_.components[c];
+      component.forwards = spec.forwards_traffic;
+      component.is_switch = component.forwards && (!spec.has_network_role(NetworkRole::forwarder) ||
+                                                   spec.kind->schema.name == "switch");
+      // Domains, links and storage without a link are reached without a network route.
+      component.direct_attached =
+          (!spec.is_network_node() && !spec.has_network_role(NetworkRole::stream)) ||
+          (spec.has_network_role(NetworkRole::storage) && !linked.contains(c));
     }
   }
 
-  /// Whether someone must reach what it needs: an end point of a network, over links.
-  bool must_reach(const TopologyComponent& who, Ref what) const {
-    if (!networked_) return false;
-    if (!who.is(Part::end_point) && !who.is(Part::storage) && !who.is(Part::client)) return false;
-    return what.group || topology_.components[what.index].in_graph();
+  /// True if `dependant` needs a network route to `dependency`, and not only its availability.
+  bool must_reach(const TopologyComponent& dependant, EntityRef dependency) const {
+    if (!is_networked_) return false;
+    if (!dependant.has_network_role(NetworkRole::end_point) &&
+        !dependant.has_network_role(NetworkRole::storage) &&
+        !dependant.has_network_role(NetworkRole::client))
+      return false;
+    return dependency.is_group || topology_.components[dependency.index].is_network_node();
   }
 
-  CompiledNeed compiled(Ref ref) {
-    if (ref.group) {
+  CompiledDependency compile_ref(EntityRef ref) {
+    if (ref.is_group) {
       finish_group(ref.index);
       return {nullptr, &system_.groups[ref.index]};
     }
@@ -173,160 +184,162 @@ class Compiler {
     return {&system_.components[ref.index], nullptr};
   }
 
-  /// The component is usable, or the group stands.
-  SignalId signal_of(Ref ref) {
-    return ref.group ? stands(ref.index) : compiled(ref).component->usable;
+  SignalId availability_of(EntityRef ref) {
+    return ref.is_group ? group_available(ref.index) : compile_ref(ref).component->usable;
   }
 
-  /// Sorts clauses into those that must be reached and those that are a matter of signals.
-  void sort_clauses(const std::vector<Clause>& clauses, const TopologyComponent& who,
-                    const std::string& name, std::vector<CompiledClause>& reached,
-                    std::vector<SignalId>& signals, std::vector<const CompiledComponent*>& depends,
-                    std::vector<const CompiledGroup*>& groups) {
+  /// Splits dependencies into `routed` ones, which need a route, and availability `signals`.
+  void compile_needs(const std::vector<AnyOfDependency>& clauses,
+                     const TopologyComponent& dependant, const std::string& name,
+                     std::vector<CompiledAnyOf>& routed, std::vector<SignalId>& signals,
+                     std::vector<const CompiledComponent*>& depends,
+                     std::vector<const CompiledGroup*>& groups) {
     int number = 0;
-    for (const Clause& clause : clauses) {
-      CompiledClause needs;
-      bool by_path = false;
-      for (const Ref ref : clause) {
-        needs.push_back(compiled(ref));
-        by_path = by_path || must_reach(who, ref);
+    for (const AnyOfDependency& clause : clauses) {
+      CompiledAnyOf compiled_clause;
+      bool needs_route = false;
+      for (const EntityRef ref : clause) {
+        compiled_clause.push_back(compile_ref(ref));
+        needs_route = needs_route || must_reach(dependant, ref);
       }
-      if (by_path) {
-        reached.push_back(needs);
-        if (who.forwards) continue;  // it lets others pass without what it needs itself
+      if (needs_route) {
+        routed.push_back(compiled_clause);
+        if (dependant.forwards_traffic) continue;  // forwarding does not need it
       }
-      std::vector<SignalId> any;
-      for (std::size_t i = 0; i < needs.size(); ++i) {
-        const CompiledNeed& need = needs[i];
-        any.push_back(signal_of(clause[i]));
+      std::vector<SignalId> options;
+      for (std::size_t i = 0; i < compiled_clause.size(); ++i) {
+        const CompiledDependency& need = compiled_clause[i];
+        options.push_back(availability_of(clause[i]));
         if (need.component != nullptr) {
           depends.push_back(need.component);
           continue;
         }
         groups.push_back(need.group);
         for (const CompiledGroup::Member& member : need.group->members) {
-          for (const CompiledComponent* leaf : leaves_of(member)) depends.push_back(leaf);
+          for (const CompiledComponent* leaf : leaf_components(member)) depends.push_back(leaf);
         }
       }
       signals.push_back(
-          any.size() == 1 ? any[0] : model_.gate(fmt::format("{}/any-{}", name, ++number), 1, any));
+          options.size() == 1
+              ? options[0]
+              : model_.add_gate(fmt::format("{}/any-{}", name, ++number), 1, options));
     }
   }
 
-  std::vector<CompiledClause> calls_of(const std::vector<Clause>& clauses) {
-    std::vector<CompiledClause> calls;
-    for (const Clause& clause : clauses) {
-      if (is_power(clause)) continue;
+  std::vector<CompiledAnyOf> compile_calls(const std::vector<AnyOfDependency>& clauses) {
+    std::vector<CompiledAnyOf> calls;
+    for (const AnyOfDependency& clause : clauses) {
+      if (is_power_feed(clause)) continue;
       calls.emplace_back();
-      for (const Ref ref : clause) calls.back().push_back(compiled(ref));
+      for (const EntityRef ref : clause) calls.back().push_back(compile_ref(ref));
     }
     return calls;
   }
 
-  bool is_power(const Clause& clause) const {
-    return std::ranges::all_of(clause, [&](Ref ref) {
-      return !ref.group && topology_.components[ref.index].is(Part::domain);
+  bool is_power_feed(const AnyOfDependency& clause) const {
+    return std::ranges::all_of(clause, [&](EntityRef ref) {
+      return !ref.is_group && topology_.components[ref.index].has_network_role(NetworkRole::domain);
     });
   }
 
-  /// Up, its domains up, what it needs there.
+  /// Builds the `usable` signal of component `c` from its domains, host and dependencies.
   void finish_component(std::size_t c) {
-    if (done_component_[c] != 0) return;
-    done_component_[c] = 1;
+    if (component_finished_[c] != 0) return;
+    component_finished_[c] = 1;
     CompiledComponent& component = system_.components[c];
     if (component.id == kNone<ComponentId>) return;
-    const TopologyComponent& of = topology_.components[c];
+    const TopologyComponent& spec = topology_.components[c];
     std::vector<SignalId> power;
-    for (const std::size_t d : of.domains) {
+    for (const std::size_t d : spec.domains) {
       finish_component(d);
       power.push_back(system_.components[d].usable);
-      component.depends.push_back(&system_.components[d]);
+      component.depends_on.push_back(&system_.components[d]);
     }
-    std::vector<Clause> feeds;
-    std::vector<Clause> others;
-    for (const Clause& clause : of.needs) (is_power(clause) ? feeds : others).push_back(clause);
-    sort_clauses(feeds, of, component.name + "/power", component.needs, power, component.depends,
-                 component.depends_on_groups);
+    std::vector<AnyOfDependency> feeds;
+    std::vector<AnyOfDependency> other_needs;
+    for (const AnyOfDependency& clause : spec.dependencies)
+      (is_power_feed(clause) ? feeds : other_needs).push_back(clause);
+    compile_needs(feeds, spec, component.name + "/power", component.must_reach, power,
+                  component.depends_on, component.depends_on_groups);
     std::vector<SignalId> usable{component.up};
     if (!power.empty()) {
-      component.powered = model_.all_of(component.name + "/powered", power);
-      usable.push_back(component.powered);
+      component.domains_up = model_.all_of(component.name + "/powered", power);
+      usable.push_back(component.domains_up);
     }
-    if (const auto work = worked_on_.find(c); work != worked_on_.end()) {
-      prepare_work(component, work->second, usable, model_);
+    if (const auto work = maintenance_.find(c); work != maintenance_.end()) {
+      prepare_maintenance(component, work->second, usable, model_);
     }
-    if (const auto scaled = scaled_.find(c); scaled != scaled_.end()) {
-      if (scaled->second.host) {
-        prepare_provisioned(component, scaled->second.at_first, model_);
+    if (const auto scaled = autoscaled_.find(c); scaled != autoscaled_.end()) {
+      if (scaled->second.is_host) {
+        prepare_provisioned_host(component, scaled->second.initially_present, model_);
       } else {
-        prepare_scaled(component, model_);
+        prepare_scaled_member(component, model_);
       }
-      usable.push_back(component.there);
+      usable.push_back(component.is_present);
     }
-    if (!of.hosts.empty()) {
+    if (!spec.hosts.empty()) {
       std::vector<const CompiledComponent*> hosts;
-      for (const std::size_t h : of.hosts) {
+      for (const std::size_t h : spec.hosts) {
         finish_component(h);
         hosts.push_back(&system_.components[h]);
       }
-      hosted_.emplace(c, place_on_host(component, std::move(hosts), of.first_host, model_));
-      usable.push_back(component.host);
-      usable.push_back(component.ready);
+      hosted_.emplace(c, place_on_host(component, std::move(hosts), spec.initial_host, model_));
+      usable.push_back(component.host_usable);
+      usable.push_back(component.started_on_host);
     }
-    sort_clauses(others, of, component.name, component.needs, usable, component.depends,
-                 component.depends_on_groups);
+    compile_needs(other_needs, spec, component.name, component.must_reach, usable,
+                  component.depends_on, component.depends_on_groups);
     component.usable = model_.all_of(component.name + "/usable", usable);
-    if (!of.forwards) component.calls = calls_of(of.needs);
+    if (!spec.forwards_traffic) component.calls = compile_calls(spec.dependencies);
   }
 
   void finish_group(std::size_t g) {
-    if (done_group_[g] != 0) return;
-    done_group_[g] = 1;
-    const TopologyGroup& of = topology_.groups[g];
+    if (group_finished_[g] != 0) return;
+    group_finished_[g] = 1;
+    const TopologyGroup& spec = topology_.groups[g];
     CompiledGroup& group = system_.groups[g];
-    group.name = of.name;
-    group.networked = networked_;
-    for (const Ref ref : of.members) {
-      const CompiledNeed what = compiled(ref);
-      group.members.push_back({what.component, what.group, kNone<SignalId>});
+    group.name = spec.name;
+    group.has_network = is_networked_;
+    for (const EntityRef ref : spec.members) {
+      const CompiledDependency target = compile_ref(ref);
+      group.members.push_back({target.component, target.group, kNone<SignalId>});
       CompiledGroup::Member& member = group.members.back();
       if (member.component != nullptr) {
         member.usable = member.component->usable;
-      } else if (of.policy->follows(of.settings)) {
-        member.usable = stands(ref.index);
+      } else if (spec.policy->has_reactions(spec.settings)) {
+        member.usable = group_available(ref.index);
       }
     }
-    const std::vector<SignalId> conditions = share_needs(of, group);
-    group.calls = calls_of(of.needs);
-    if (of.backed_up_by) group.backups = signal_of(*of.backed_up_by);
-    find_streams(of, group);
-    of.policy->prepare(group, of.settings, model_);
-    for (std::size_t m = 0; m < of.members.size(); ++m) {
-      if (of.members[m].group) continue;
-      std::vector<SignalId>& data = system_.components[of.members[m].index].data;
-      for (const SignalId has : {group.members[m].has_data, group.members[m].has_caught_up}) {
-        if (has != kNone<SignalId>) data.push_back(has);
+    const std::vector<SignalId> conditions = apply_group_needs(spec, group);
+    group.calls = compile_calls(spec.dependencies);
+    if (spec.backed_up_by) group.backups_running = availability_of(*spec.backed_up_by);
+    attach_streams(spec, group);
+    spec.policy->prepare(group, spec.settings, model_);
+    for (std::size_t m = 0; m < spec.members.size(); ++m) {
+      if (spec.members[m].is_group) continue;
+      std::vector<SignalId>& data = system_.components[spec.members[m].index].has_data;
+      for (const SignalId signal : {group.members[m].has_data, group.members[m].has_caught_up}) {
+        if (signal != kNone<SignalId>) data.push_back(signal);
       }
     }
-    blame_releases(group);
+    attribute_bad_releases(group);
     group.conditions.insert(group.conditions.end(), conditions.begin(), conditions.end());
-    if (!group.for_reads) return;
-    group.for_reads->needs = group.needs;
-    group.for_reads->calls = group.calls;
-    std::vector<SignalId>& of_reads = group.for_reads->conditions;  // some are there already
-    of_reads.insert(of_reads.begin(), conditions.begin(), conditions.end());
-    group.for_reads->depends = group.depends;
-    group.for_reads->depends_on_groups = group.depends_on_groups;
+    if (!group.read_group) return;
+    group.read_group->must_reach = group.must_reach;
+    group.read_group->calls = group.calls;
+    std::vector<SignalId>& read_conditions = group.read_group->conditions;
+    read_conditions.insert(read_conditions.begin(), conditions.begin(), conditions.end());
+    group.read_group->depends_on = group.depends_on;
+    group.read_group->depends_on_groups = group.depends_on_groups;
   }
 
-  /// What a group needs each of its members needs: who lacks it is not usable, as if it stood
-  /// there.
-  std::vector<SignalId> share_needs(const TopologyGroup& of, CompiledGroup& group) {
-    TopologyComponent member_like;  // an end point
-    member_like.kind = find_kind("node");
+  /// Makes members unusable while a dependency of the group is down. Returns those conditions.
+  std::vector<SignalId> apply_group_needs(const TopologyGroup& spec, CompiledGroup& group) {
+    TopologyComponent end_point;
+    end_point.kind = find_kind("node");
     std::vector<SignalId> conditions;
-    sort_clauses(of.needs, member_like, "group/" + group.name, group.needs, conditions,
-                 group.depends, group.depends_on_groups);
+    compile_needs(spec.dependencies, end_point, "group/" + group.name, group.must_reach, conditions,
+                  group.depends_on, group.depends_on_groups);
     for (CompiledGroup::Member& member : group.members) {
       if (conditions.empty() || member.usable == kNone<SignalId>) continue;
       std::vector<SignalId> usable{member.usable};
@@ -337,343 +350,321 @@ class Compiler {
     return conditions;
   }
 
-  /// Each stream at the member that it feeds.
-  void find_streams(const TopologyGroup& of, CompiledGroup& group) {
-    if (!of.settings.has("replication")) return;
+  /// Attaches each replication stream to the member that it feeds.
+  void attach_streams(const TopologyGroup& spec, CompiledGroup& group) {
+    if (!spec.settings.has("replication")) return;
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
       const TopologyComponent& stream = topology_.components[c];
-      if (!stream.feeds) continue;
-      const auto at = std::ranges::find(of.members, Ref{false, *stream.feeds});
-      if (at == of.members.end()) continue;
+      if (!stream.stream_target) continue;
+      const auto position =
+          std::ranges::find(spec.members, EntityRef{false, *stream.stream_target});
+      if (position == spec.members.end()) continue;
       CompiledGroup::Member& member =
-          group.members[static_cast<std::size_t>(at - of.members.begin())];
+          group.members[static_cast<std::size_t>(position - spec.members.begin())];
       finish_component(c);
       member.feed.stream = &system_.components[c];
       member.feed.settings = stream.settings.get();
-      if (stream.fed_from) {
-        const auto from = std::ranges::find(of.members, Ref{false, *stream.fed_from});
-        member.feed.from = static_cast<std::size_t>(from - of.members.begin());
+      if (stream.stream_source) {
+        const auto from = std::ranges::find(spec.members, EntityRef{false, *stream.stream_source});
+        member.feed.source_member = static_cast<std::size_t>(from - spec.members.begin());
       }
-      group.depends.push_back(member.feed.stream);
+      group.depends_on.push_back(member.feed.stream);
     }
   }
 
-  /// A group as requests see it: shards that mix their keys are one.
-  CompiledGroup& as_seen(std::size_t g) {
+  /// Returns the group that requests go to: `g`, or the union of its shards if they mix keys.
+  CompiledGroup& routing_group(std::size_t g) {
     const std::optional<TopologyGroup::Shard>& shard = topology_.groups[g].shard;
-    if (!shard || !shard->mixed) return system_.groups[g];
-    const std::size_t first = g - shard->number;
-    for (std::size_t s = first; s < first + shard->of; ++s) finish_group(s);
-    return join_shards(topology_, first, system_);
+    if (!shard || !shard->key_placement) return system_.groups[g];
+    const std::size_t first = g - shard->index;
+    for (std::size_t s = first; s < first + shard->shard_count; ++s) finish_group(s);
+    return merge_shards(topology_, first, system_);
   }
 
-  /// The gate that says that a group stands, made when it is first asked for: nothing may hang on a
-  /// signal in vain, since that costs at every event.
-  SignalId stands(std::size_t g) {
+  /// Returns the signal that group `g` is available. Created lazily: each gate slows every event.
+  SignalId group_available(std::size_t g) {
     finish_group(g);
-    return stands(as_seen(g), g);
+    return group_available(routing_group(g), g);
   }
-  SignalId stands(CompiledGroup& group, std::size_t g) {
-    if (group.stands != kNone<SignalId>) return group.stands;
-    if (group.mixed.copies > 0) return group.stands = has_all_keys(group, model_);
+  SignalId group_available(CompiledGroup& group, std::size_t g) {
+    if (group.is_available != kNone<SignalId>) return group.is_available;
+    if (group.key_placement.replicas > 0)
+      return group.is_available = all_keys_available(group, model_);
     std::vector<SignalId> members;
     for (std::size_t m = 0; m < group.members.size(); ++m) {
       CompiledGroup::Member& member = group.members[m];
       if (member.usable == kNone<SignalId>)
-        member.usable = stands(topology_.groups[g].members[m].index);
-      std::vector<SignalId> serves{member.usable};
-      serves.insert(serves.end(), member.conditions.begin(), member.conditions.end());
-      if (member.active != kNone<CellId>) serves.push_back(model_.flag(member.active));
-      members.push_back(model_.all_of(fmt::format("{}/{}", group.name, member.name()), serves));
+        member.usable = group_available(topology_.groups[g].members[m].index);
+      std::vector<SignalId> serving{member.usable};
+      serving.insert(serving.end(), member.conditions.begin(), member.conditions.end());
+      if (member.active != kNone<CellId>) serving.push_back(model_.nonzero_signal(member.active));
+      members.push_back(model_.all_of(fmt::format("{}/{}", group.name, member.name()), serving));
     }
-    std::vector<SignalId> all{model_.gate(group.name, group.need, members)};
-    all.insert(all.end(), group.conditions.begin(), group.conditions.end());
-    return group.stands = model_.all_of(group.name + "/stands", all);
+    std::vector<SignalId> required{model_.add_gate(group.name, group.min_healthy, members)};
+    required.insert(required.end(), group.conditions.begin(), group.conditions.end());
+    return group.is_available = model_.all_of(group.name + "/stands", required);
   }
 
-  /// Whether any member of a group is left with its data, in service or not.
-  SignalId kept_by(std::size_t g) {
-    SignalId& kept = kept_by_[g];
-    if (kept != kNone<SignalId>) return kept;
+  /// Returns a signal that is true while some member, active or not, is usable and has its data.
+  SignalId any_member_has_data(std::size_t g) {
+    SignalId& signal = any_has_data_[g];
+    if (signal != kNone<SignalId>) return signal;
     std::vector<SignalId> members;
     for (const CompiledGroup::Member& member : system_.groups[g].members) {
-      for (const CompiledComponent* leaf : leaves_of(member)) {
+      for (const CompiledComponent* leaf : leaf_components(member)) {
         members.push_back(leaf->usable);
         if (member.has_data == kNone<SignalId>) continue;
-        members.back() = model_.gate(system_.groups[g].name + "/" + leaf->name + " keeps", 2,
-                                     {leaf->usable, member.has_data});
+        members.back() = model_.add_gate(system_.groups[g].name + "/" + leaf->name + " keeps", 2,
+                                         {leaf->usable, member.has_data});
       }
     }
-    return kept = model_.gate(system_.groups[g].name + "/kept", 1, members);
+    return signal = model_.add_gate(system_.groups[g].name + "/kept", 1, members);
   }
 
   void compile_crews() {
     for (const TopologyCrew& crew : topology_.crews) {
-      if (crew.is_called) continue;  // by what is compiled later
-      std::vector<CalledJob> own;
-      for (const CrewJob& job : repairs_) {
-        if (job.crew == crew.name) own.push_back({job});
+      if (crew.is_on_call) continue;  // `compile_on_call` handles these crews
+      std::vector<OnCallJob> jobs;
+      for (const CrewJob& job : repair_jobs_) {
+        if (job.crew == crew.name) jobs.push_back({job});
       }
-      if (!own.empty()) compile_crew(crew.name, crew.settings, own, model_);
+      if (!jobs.empty()) compile_crew(crew.name, crew.settings, jobs, model_);
     }
   }
 
   void compile_domains() {
-    for (const CompiledComponent& component : system_.components) compile_mask(component, model_);
+    for (const CompiledComponent& component : system_.components)
+      compile_domain_restart(component, model_);
     for (const auto& [d, members] : topology_.members_by_domain()) {
       for (const CompiledMode& mode : system_.components[d].modes) {
-        if (mode.strikes.empty()) continue;
+        if (mode.common_cause_mode.empty()) continue;
         for (const std::size_t c : members) {
-          compile_strike(mode, system_.components[d].name + "/" + mode.name, system_.components[c],
-                         model_);
+          compile_common_cause_failure(mode, system_.components[d].name + "/" + mode.name,
+                                       system_.components[c], model_);
         }
       }
     }
   }
 
-  Graph graph(NetworkSizes simple) const {
-    Graph graph;
-    graph.networked = networked_;
-    graph.simple = simple;
-    std::vector<std::size_t> vertex(topology_.components.size(), 0);
-    for (std::size_t c = 0; c < topology_.components.size(); ++c) {
-      if (!topology_.components[c].in_graph()) continue;
-      vertex[c] = graph.vertices.size();
-      graph.vertices.push_back(&system_.components[c]);
-    }
-    for (std::size_t c = 0; c < topology_.components.size(); ++c) {
-      const std::vector<std::size_t>& ends = topology_.components[c].between;
-      if (ends.empty()) continue;
-      graph.links.push_back({&system_.components[c], vertex[ends[0]], vertex[ends[1]]});
-    }
-    return graph;
-  }
-
-  /// Of the forwarders only those, with the links that end at them.
-  Graph graph_over(const Graph& graph, const std::vector<std::size_t>& forwarders) const {
-    const auto is_left_out = [&](std::size_t vertex) {
-      const CompiledComponent* component = graph.vertices[vertex];
-      return component->forwards && std::ranges::none_of(forwarders, [&](std::size_t c) {
-               return &system_.components[c] == component;
-             });
-    };
-    Graph left = graph;
-    std::erase_if(left.links, [&](const Graph::Link& link) {
-      return is_left_out(link.a) || is_left_out(link.b);
-    });
-    return left;
-  }
-
-  /// What takes from a queue, as a service of its own.
-  ServiceSpec drain_spec(const ServiceSpec& spec, const TopologyService& service,
-                         const TopologyPath& path, std::size_t whole) {
-    ServiceSpec drain;
-    drain.name = drain_of(topology_, service, path);
-    drain.client = spec.client;
-    drain.part_of = whole;
-    drain.with_load = spec.with_load;
-    drain.from_first = true;
-    drain.loads = spec.loads;
-    drain.load_factors = spec.load_factors;
-    drain.hours = spec.hours;
+  /// Returns the spec of a sub-service for the consumers of the queue on `path`.
+  ServiceSpec consumer_spec(const ServiceSpec& spec, const TopologyService& service,
+                            const RequestPath& path, std::size_t parent) {
+    ServiceSpec consumer;
+    consumer.name = consumer_name(topology_, service, path);
+    consumer.client = spec.client;
+    consumer.parent = parent;
+    consumer.has_load = spec.has_load;
+    consumer.starts_at_queue = true;
+    consumer.load_levels = spec.load_levels;
+    consumer.load_factors = spec.load_factors;
+    consumer.hourly_load = spec.hourly_load;
     const CompiledGroup& queue = system_.groups[path.queue->group];
-    drain.paths = {{{{Serving::Step::Kind::one, {queue.for_reads.get()}}}, path.offered_per_s}};
-    for (const TopologyStep& step : path.queue->behind) {
-      drain.paths[0].steps.push_back(compiled_step(step, false, spec.with_load));
+    consumer.paths = {
+        {{{ServingGraph::Step::Kind::one, {queue.read_group.get()}}}, path.offered_per_s}};
+    for (const RequestStep& step : path.queue->downstream_steps) {
+      consumer.paths[0].steps.push_back(compile_step(step, false, spec.has_load));
     }
-    return drain;
+    return consumer;
   }
 
-  /// The paths of a service. Returns by class which of them are its: reads that a cache has take
-  /// one of their own.
+  /// Adds the paths to `spec` and returns their indices by request class. Cache hits get their own.
   std::vector<std::vector<std::size_t>> add_paths(const TopologyService& service,
                                                   ServiceSpec& spec) {
-    for (const TopologyPath& path : service.paths) {
+    for (const RequestPath& path : service.paths) {
       ServiceSpec::Path& compiled_path = spec.paths.emplace_back();
       compiled_path.offered_per_s = path.offered_per_s;
-      compiled_path.reads = path.requests == Requests::reads;
-      for (const TopologyStep& step : path.steps) {
-        compiled_path.steps.push_back(compiled_step(step, compiled_path.reads, spec.with_load));
+      compiled_path.is_read = path.request_class == RequestClass::reads;
+      for (const RequestStep& step : path.steps) {
+        compiled_path.steps.push_back(compile_step(step, compiled_path.is_read, spec.has_load));
       }
     }
     std::vector<std::vector<std::size_t>> paths_of_class(service.paths.size());
     for (std::size_t p = 0; p < service.paths.size(); ++p) {
       paths_of_class[p] = {p};
-      const std::optional<TopologyPath::Cache>& cache = service.paths[p].cache;
+      const std::optional<RequestPath::Cache>& cache = service.paths[p].cache;
       if (!cache) continue;
       ServiceSpec::Path hits = spec.paths[p];
       hits.steps.resize(cache->steps_before);
-      hits.steps.push_back({Serving::Step::Kind::one, {&system_.groups[cache->group]}});
-      hits.hits_for = p;
+      hits.steps.push_back({ServingGraph::Step::Kind::one, {&system_.groups[cache->group]}});
+      hits.miss_path = p;
       paths_of_class[p].push_back(spec.paths.size());
       spec.paths.push_back(std::move(hits));
     }
     return paths_of_class;
   }
 
-  std::vector<ServiceSpec> service_specs() {
+  std::vector<ServiceSpec> build_service_specs() {
     std::vector<ServiceSpec> specs;
     for (const TopologyService& service : topology_.services) {
       ServiceSpec spec;
       spec.name = service.name;
-      spec.client = &system_.components[service.from];
-      spec.with_load = service.has_workload();
-      spec.serves_at_least = service.settings.number("serves_at_least");
-      spec.any_may_fail = !service.settings.at("serves_at_least").is_default;
+      spec.client = &system_.components[service.client];
+      spec.has_load = service.has_workload();
+      spec.min_served_share = service.settings.number("serves_at_least");
+      spec.allows_partial_outage = !service.settings.at("serves_at_least").is_default;
       const std::vector<std::vector<std::size_t>> paths_of_class = add_paths(service, spec);
-      sort_clauses(service.needs, topology_.components[service.from], "service/" + service.name,
-                   spec.needs, spec.conditions, spec.depends, spec.depends_on_groups);
-      spec.calls = calls_of(service.needs);
+      compile_needs(service.dependencies, topology_.components[service.client],
+                    "service/" + service.name, spec.must_reach, spec.conditions, spec.depends_on,
+                    spec.depends_on_groups);
+      spec.calls = compile_calls(service.dependencies);
       add_loads(service, spec, model_);
-      const std::size_t whole = specs.size();
+      const std::size_t parent = specs.size();
       specs.push_back(spec);
-      specs.back().tells_overload =
-          overload_ == Overload::is_downtime && spec.with_load && !spec.any_may_fail;
-      std::vector<ServiceSpec> drains;
-      for (const TopologyPath& path : service.paths) {
-        if (path.queue) drains.push_back(drain_spec(spec, service, path, whole));
+      specs.back().reports_overload =
+          overload_ == OverloadEffect::is_downtime && spec.has_load && !spec.allows_partial_outage;
+      std::vector<ServiceSpec> consumers;
+      for (const RequestPath& path : service.paths) {
+        if (path.queue) consumers.push_back(consumer_spec(spec, service, path, parent));
       }
-      // Classes with paths of their own are reported apart as well.
+      // A request class that has its own path is also reported as a sub-service.
       for (std::size_t p = 0; p < service.paths.size() && service.paths.size() > 1; ++p) {
-        ServiceSpec part = spec;
-        part.name = service.name + "/" + service.paths[p].name;
-        part.part_of = whole;
-        part.paths_of_whole = paths_of_class[p];
-        part.paths.clear();
-        for (const std::size_t path : paths_of_class[p]) part.paths.push_back(spec.paths[path]);
-        if (spec.with_load && !(part.paths[0].offered_per_s > 0)) continue;
-        specs.push_back(std::move(part));
+        ServiceSpec child = spec;
+        child.name = service.name + "/" + service.paths[p].name;
+        child.parent = parent;
+        child.parent_paths = paths_of_class[p];
+        child.paths.clear();
+        for (const std::size_t path : paths_of_class[p]) child.paths.push_back(spec.paths[path]);
+        if (spec.has_load && !(child.paths[0].offered_per_s > 0)) continue;
+        specs.push_back(std::move(child));
       }
-      for (ServiceSpec& drain : drains) specs.push_back(std::move(drain));
+      for (ServiceSpec& consumer : consumers) specs.push_back(std::move(consumer));
     }
     return specs;
   }
 
-  ServiceSpec::Step compiled_step(const TopologyStep& step, bool of_reads, bool with_load) {
-    ServiceSpec::Step compiled;
-    compiled.kind = step.kind == TopologyStep::Kind::all   ? Serving::Step::Kind::all
-                    : step.kind == TopologyStep::Kind::any ? Serving::Step::Kind::any
-                                                           : Serving::Step::Kind::one;
+  ServiceSpec::Step compile_step(const RequestStep& step, bool is_read, bool with_load) {
+    ServiceSpec::Step result;
+    result.kind = step.kind == RequestStep::Kind::all   ? ServingGraph::Step::Kind::all
+                  : step.kind == RequestStep::Kind::any ? ServingGraph::Step::Kind::any
+                                                        : ServingGraph::Step::Kind::one;
     for (const std::size_t g : step.groups) {
-      CompiledGroup& group = as_seen(g);
-      const bool reads = of_reads && group.for_reads;
-      compiled.groups.push_back(reads ? group.for_reads.get() : &group);
-      if (!networked_ && !with_load) reads ? stands(*group.for_reads, g) : stands(g);
+      CompiledGroup& group = routing_group(g);
+      const bool reads = is_read && group.read_group;
+      result.groups.push_back(reads ? group.read_group.get() : &group);
+      if (!is_networked_ && !with_load)
+        reads ? group_available(*group.read_group, g) : group_available(g);
     }
-    return compiled;
+    return result;
   }
 
-  /// Which members of groups reach one another, where that matters to who serves.
-  void connect_groups(const Graph& graph) {
-    views_.resize(topology_.groups.size());
-    for (std::size_t g = 0; networked_ && g < topology_.groups.size(); ++g) {
-      const TopologyGroup& of = topology_.groups[g];
-      if (of.witness) views_[g].witness = &system_.components[*of.witness];
-      if (!of.policy->connect) continue;
-      find_reach(g, graph, views_[g], false);
-      of.policy->connect(system_.groups[g], views_[g], of.settings, model_);
+  /// Compiles connectivity between members, for policies in which it decides who may serve.
+  void connect_groups(const NetworkGraph& graph) {
+    group_views_.resize(topology_.groups.size());
+    for (std::size_t g = 0; is_networked_ && g < topology_.groups.size(); ++g) {
+      const TopologyGroup& spec = topology_.groups[g];
+      if (spec.witness) group_views_[g].witness = &system_.components[*spec.witness];
+      if (!spec.policy->add_network_conditions) continue;
+      connect_members(g, graph, group_views_[g], false);
+      spec.policy->add_network_conditions(system_.groups[g], group_views_[g], spec.settings,
+                                          model_);
     }
   }
 
-  void react(std::size_t g, const Graph& graph, const CouldServe& could_serve) {
-    const TopologyGroup& of = topology_.groups[g];
-    if (!of.policy->follows(of.settings)) return;
+  void compile_policy(std::size_t g, const NetworkGraph& graph,
+                      const CouldServeSignals& could_serve) {
+    const TopologyGroup& spec = topology_.groups[g];
+    if (!spec.policy->has_reactions(spec.settings)) return;
     CompiledGroup& group = system_.groups[g];
-    GroupView view = views_[g];
-    // A primary that no write could be acknowledged by can still answer reads.
-    auto known = group.for_reads ? could_serve.find(group.for_reads.get()) : could_serve.end();
-    if (known == could_serve.end()) known = could_serve.find(&group);
-    if (known != could_serve.end()) {
-      view.could_serve = known->second;
+    PolicyInputs view = group_views_[g];
+    // Prefer the read view: a primary that cannot commit writes can still answer reads.
+    auto found = group.read_group ? could_serve.find(group.read_group.get()) : could_serve.end();
+    if (found == could_serve.end()) found = could_serve.find(&group);
+    if (found != could_serve.end()) {
+      view.could_serve = found->second;
     } else {
       for (const CompiledGroup::Member& member : group.members) {
         view.could_serve.push_back(member.usable);
       }
     }
     view.offered_per_s = topology_.offered_per_s(g);
-    find_writes(topology_, system_, g, view);
-    if (of.witness) view.witness = &system_.components[*of.witness];
-    if (networked_ && view.reach.empty() && of.policy->by_peers &&
-        of.policy->by_peers(of.settings)) {
-      // RFC 5798, section 5.1.1: advertisements are multicast, with a time to live of 255.
-      find_reach(g, of.heartbeats_over.empty() ? graph : graph_over(graph, of.heartbeats_over),
-                 view, of.settings.has("detection") && of.settings.chosen("detection") == "vrrp");
+    add_write_sources(topology_, system_, g, view);
+    if (spec.witness) view.witness = &system_.components[*spec.witness];
+    if (is_networked_ && view.reachable.empty() && spec.policy->has_peer_traffic &&
+        spec.policy->has_peer_traffic(spec.settings)) {
+      // VRRP advertisements are multicast with a TTL of 255 (RFC 5798, section 5.1.1).
+      connect_members(
+          g,
+          spec.heartbeat_switches.empty() ? graph
+                                          : restrict_graph(graph, system_, spec.heartbeat_switches),
+          view, spec.settings.has("detection") && spec.settings.chosen_key("detection") == "vrrp");
     }
-    find_voters(topology_, system_, g, graph, view, model_);
-    of.policy->react(group, view, of.settings, model_);
+    add_shard_voters(topology_, system_, g, graph, view, model_);
+    spec.policy->add_reactions(group, view, spec.settings, model_);
   }
 
-  /// The sessions of a service, on the groups of its first path that hold them.
-  void add_sessions(CompiledService& compiled) {
-    const auto service =
-        std::ranges::find(topology_.services, compiled.name, &TopologyService::name);
+  /// Compiles the sessions of a service, on the groups of its first path that hold them.
+  void add_sessions(CompiledService& target) {
+    const auto service = std::ranges::find(topology_.services, target.name, &TopologyService::name);
     if (!service->has_sessions()) return;
-    const Settings& workload = service->settings.record("workload");
+    const Settings& workload = service->settings.map("workload");
     SessionsSpec spec;
     spec.service = service->name;
     spec.population = workload.number("sessions");
-    if (workload.has("session_length")) spec.length_s = workload.number("session_length");
-    for (const std::size_t g : topology_.session_holders(*service)) {
+    if (workload.has("session_length")) spec.mean_length_s = workload.number("session_length");
+    for (const std::size_t g : topology_.session_holding_groups(*service)) {
       const TopologyGroup& group = topology_.groups[g];
-      const auto copies =
-          static_cast<int>(group.settings.record("sessions").number_or("copies", 1));
-      if (group.store) spec.store = kept_by(*group.store);
+      const auto replicas = static_cast<int>(group.settings.map("sessions").number_or("copies", 1));
+      if (group.session_store) spec.store_up = any_member_has_data(*group.session_store);
       for (std::size_t m = 0; m < group.members.size(); ++m) {
         CompiledGroup::Member& member = system_.groups[g].members[m];
-        if (member.usable == kNone<SignalId>) member.usable = stands(group.members[m].index);
+        if (member.usable == kNone<SignalId>)
+          member.usable = group_available(group.members[m].index);
       }
-      spec.holders.push_back({&system_.groups[g], copies});
+      spec.holders.push_back({&system_.groups[g], replicas});
     }
-    compiled.sessions = compile_sessions(spec, model_);
+    target.sessions = compile_sessions(spec, model_);
   }
 
-  void find_reach(std::size_t g, const Graph& graph, GroupView& view, bool within_segment) {
-    compile_reach_of_members(system_.groups[g], graph, view, model_, within_segment);
-    for (std::size_t i = 0; i < view.reach.size(); ++i) {
+  void connect_members(std::size_t g, const NetworkGraph& graph, PolicyInputs& view,
+                       bool within_segment) {
+    compile_member_reachability(system_.groups[g], graph, view, model_, within_segment);
+    for (std::size_t i = 0; i < view.reachable.size(); ++i) {
       for (std::size_t j = 0; j < i; ++j) {
-        system_.members_reach.push_back({g, i, j, view.reach[i][j]});
+        system_.member_connectivity.push_back({g, i, j, view.reachable[i][j]});
       }
     }
   }
 
   const Topology& topology_;
-  ByHand by_hand_;
-  Overload overload_;
+  ManualFaults manual_faults_;
+  OverloadEffect overload_;
   System& system_;
   ModelBuilder& model_;
-  std::vector<CrewJob> repairs_;                   ///< by crews
-  std::map<std::size_t, HostedComponent> hosted_;  ///< by component
-  std::map<std::size_t, std::vector<const TopologyWork*>> worked_on_ = topology_.worked_on();
-  std::map<std::size_t, std::vector<std::pair<std::string, Settings>>> by_people_ =
-      modes_of_people(topology_);
-  std::map<std::size_t, Topology::Scaled> scaled_ = topology_.scaled();
-  bool networked_ = false;
-  std::vector<GroupView> views_;  ///< by group: as far as known before services are compiled
-  std::vector<std::uint8_t> done_component_;
-  std::vector<std::uint8_t> done_group_;
-  std::vector<SignalId> kept_by_;  ///< by group
+  std::vector<CrewJob> repair_jobs_;
+  std::map<std::size_t, HostedComponent> hosted_;  ///< keyed by component index
+  std::map<std::size_t, std::vector<const PlannedWork*>> maintenance_ =
+      topology_.planned_work_by_component();
+  std::map<std::size_t, std::vector<std::pair<std::string, Settings>>> operator_modes_ =
+      operator_failure_modes(topology_);
+  std::map<std::size_t, Topology::ScalingRole> autoscaled_ = topology_.autoscaled_components();
+  bool is_networked_ = false;
+  std::vector<PolicyInputs> group_views_;  ///< by group; holds only connectivity and witness
+  std::vector<std::uint8_t> component_finished_;
+  std::vector<std::uint8_t> group_finished_;
+  std::vector<SignalId> any_has_data_;
 };
 
 }  // namespace
 
-std::unique_ptr<System> compile(const Topology& topology, Laws laws, ByHand by_hand,
-                                NetworkSizes simple, Overload overload) {
+std::unique_ptr<System> compile(const Topology& topology, DistributionForm distribution_form,
+                                ManualFaults manual_faults, NetworkThresholds size_limits,
+                                OverloadEffect overload) {
   auto system = std::make_unique<System>();
   ModelBuilder model;
-  if (laws == Laws::memoryless) make_memoryless(model);
-  Compiler(topology, by_hand, overload, *system, model).compile(simple);
-  for (CompiledService& service : system->services) {  // what reacts has been compiled
-    if (service.keeps_up == kNone<SignalId>) continue;
-    service.available = service.keeps_up;
-    service.could_be = service.could_keep_up;
+  if (distribution_form == DistributionForm::memoryless) make_memoryless(model);
+  Compiler(topology, manual_faults, overload, *system, model).compile(size_limits);
+  for (CompiledService& service : system->services) {  // done last, so that reactions ignore it
+    if (service.not_overloaded == kNone<SignalId>) continue;
+    service.available = service.not_overloaded;
+    service.ideally_available = service.ideally_not_overloaded;
   }
   system->model = model.build();
-  system->laws = laws;
-  system->planned = !topology.work.empty() || !topology.experiments.empty();
+  system->distribution_form = distribution_form;
+  system->has_planned_events = !topology.planned_work.empty() || !topology.experiments.empty();
   system->costs = compile_costs(topology, *system);
   set_priced_hours(topology, *system);
   system->longest_mean_repair_s =
-      std::max(longest_mean_repair_s(*system), longest_wait_for_people_s(topology));
+      std::max(longest_mean_repair_s(*system), longest_operator_wait_s(topology));
   return system;
 }
 

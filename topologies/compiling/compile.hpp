@@ -1,4 +1,6 @@
-// Compiles a topology into a model: what fails, what it means, what follows.
+// Compiles a validated `Topology` into a `System`: the engine's `Model`, plus the components,
+// groups and services that give its signals a meaning. Start reading at `Compiler::compile` in
+// compile.cpp. Most other files of this folder compile one feature each.
 #pragma once
 
 #include <deque>
@@ -11,49 +13,52 @@
 
 namespace nines {
 
-enum class Laws : unsigned char {
+enum class DistributionForm : unsigned char {
   as_written,
-  memoryless,  ///< every law replaced by an exponential of equal mean
+  memoryless,  ///< each is replaced by an exponential distribution with the same mean
 };
 
-/// Whether every component but clients gets a failure mode more, `kByHand`, that never comes or
-/// goes by itself: for whoever pulls plugs in a run. The luck of all others stays as it is.
-enum class ByHand : unsigned char { no, yes };
-inline constexpr const char* kByHand = "by hand";
+/// Whether each component except clients gets an extra failure mode, `kManualFaultMode`, which only
+/// the caller triggers and repairs. The random streams of all other modes are unaffected.
+enum class ManualFaults : unsigned char { no, yes };
+inline constexpr const char* kManualFaultMode = "by hand";
 
-/// What an overloaded service is: degraded, or down unless its `serves_at_least` says how much is
-/// enough. Nothing else in the model changes.
-enum class Overload : unsigned char { degrades, is_downtime };
+/// Whether an overloaded service counts as degraded or as down. A service that sets
+/// `serves_at_least` keeps its own threshold. The rest of the model is the same either way.
+enum class OverloadEffect : unsigned char { degrades, is_downtime };
 
-/// Two members of a group of which it matters whether they reach each other.
-struct MembersReach {
+/// Network connectivity between two members of a group whose policy depends on it.
+struct MemberConnectivity {
   std::size_t group;
-  std::size_t a;
-  std::size_t b;
-  SignalId reach;  ///< none: always
+  std::size_t member_a;
+  std::size_t member_b;
+  SignalId connected;  ///< kNone: always connected
 };
 
-/// A model and what its parts are called. Services point into it: it is not copied.
+/// A compiled topology. Do not copy it: its services point to its components and groups.
 struct System {
   std::deque<CompiledComponent> components;
   std::deque<CompiledGroup> groups;
   std::vector<CompiledService> services;
   std::shared_ptr<const Model> model;
-  Laws laws = Laws::as_written;
+  DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
-  std::vector<MembersReach> members_reach;
-  bool scripted = false;  ///< something happens at a stated time
-  bool planned = false;   ///< there is work, or there are experiments
-  /// After how long what has a stated time comes again: see `repeats_after_s`.
-  double repeats_after_s = 0.0;
-  /// The longest mean time from a fault to being up again, in seconds: repair and restart.
-  /// Infinite if something is never repaired.
+  std::vector<MemberConnectivity> member_connectivity;
+  /// Scripted faults, load growth, scaling stages or one-off events.
+  bool has_scripted_events = false;
+  bool has_planned_events = false;  ///< maintenance or chaos experiments
+  /// Longest period of any scheduled event. Infinity: a one-off event. 0: nothing is scheduled.
+  double longest_period_s = 0.0;
+  /// Longest mean time from a fault to recovery (repair plus restart, or a wait for a group or for
+  /// operators). Infinity if some failure is never repaired.
   double longest_mean_repair_s = 0.0;
 };
 
-/// Throws std::invalid_argument if two random streams have one name.
-std::unique_ptr<System> compile(const Topology& topology, Laws laws = Laws::as_written,
-                                ByHand by_hand = ByHand::no, NetworkSizes simple = {},
-                                Overload overload = Overload::degrades);
+/// Compiles `topology`. Throws std::invalid_argument if two random streams have the same name.
+std::unique_ptr<System> compile(const Topology& topology,
+                                DistributionForm distribution_form = DistributionForm::as_written,
+                                ManualFaults manual_faults = ManualFaults::no,
+                                NetworkThresholds size_limits = {},
+                                OverloadEffect overload = OverloadEffect::degrades);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// What a system costs, from the prices of its document.
+// Compiles the prices in a topology into the cost tables of a system.
 #pragma once
 
 #include "topologies/compiling/compile.hpp"
@@ -6,9 +6,9 @@
 
 namespace nines {
 
-/// What stands in the document, per second; repairs by failure mode.
+/// Returns the fixed costs per second, and the prices of repairs, downtime and failed requests.
 CompiledCosts compile_costs(const Topology& topology, const System& system);
-/// Tells each service of the system in which hours its downtime has a price.
+/// Sets `priced_hours` of each service whose downtime costs money only during service hours.
 void set_priced_hours(const Topology& topology, System& system);
 
 }  // namespace nines

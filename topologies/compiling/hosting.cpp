@@ -2,41 +2,66 @@
 
 #include <algorithm>
 
+#include "models/mechanisms/autoscaling.hpp"
 #include "models/mechanisms/provisioning.hpp"
-#include "models/mechanisms/scaling.hpp"
 
 namespace nines {
 namespace {
 
-/// How many of a group must be healthy when one of them is evicted, of so many.
-std::function<int(std::size_t)> required(const Settings& budget) {
-  const bool least = budget.has("min_available");
-  const HowMany part = budget.how_many(least ? "min_available" : "max_unavailable");
-  return [least, part](std::size_t members) {
-    const int of_them = part.of(members, Rounding::up);
-    return least ? of_them : static_cast<int>(members) - of_them;
+/// Returns a function from the group size to the healthy members that `budget` requires.
+std::function<int(std::size_t)> min_healthy_function(const Settings& budget) {
+  const bool is_min_available = budget.has("min_available");
+  const HowMany limit = budget.how_many(is_min_available ? "min_available" : "max_unavailable");
+  return [is_min_available, limit](std::size_t members) {
+    const int count = limit.count_of(members, Rounding::up);
+    return is_min_available ? count : static_cast<int>(members) - count;
   };
 }
 
-/// That a member serves, with all its data.
-SignalId healthy(const CompiledGroup::Member& member, ModelBuilder& model) {
-  if (member.component == nullptr || member.component->data.empty()) return member.usable;
-  std::vector<SignalId> all{member.component->usable};
-  all.insert(all.end(), member.component->data.begin(), member.component->data.end());
-  return model.gate(member.component->name + "/healthy", static_cast<int>(all.size()), all);
+/// Returns a signal that is true while `member` is usable and has all its data.
+SignalId healthy_signal(const CompiledGroup::Member& member, ModelBuilder& model) {
+  if (member.component == nullptr || member.component->has_data.empty()) return member.usable;
+  std::vector<SignalId> required{member.component->usable};
+  required.insert(required.end(), member.component->has_data.begin(),
+                  member.component->has_data.end());
+  return model.add_gate(member.component->name + "/healthy", static_cast<int>(required.size()),
+                        required);
 }
 
-/// How long members of groups that scale take to start.
-void note_starts(const Topology& topology, std::map<std::size_t, HostedComponent>& hosted) {
+/// Sets the start-up time and start failure probability of hosted members of autoscaled groups.
+void set_scale_out_starts(const Topology& topology,
+                          std::map<std::size_t, HostedComponent>& hosted) {
   for (const TopologyGroup& group : topology.groups) {
     if (!group.settings.has("scaling")) continue;
-    const Settings& scaling = group.settings.record("scaling");
-    for (const Ref member : group.members) {
-      const auto at = hosted.find(member.index);
-      if (member.group || at == hosted.end()) continue;
-      const Settings& runs_on = topology.components[member.index].settings->record("runs_on");
-      at->second.starts_new = start_on_host(scaling, runs_on.law("start"));
-      at->second.fails_to_start = scaling.number_or("fails_to_start", 0.0);
+    const Settings& scaling = group.settings.map("scaling");
+    for (const EntityRef member : group.members) {
+      const auto entry = hosted.find(member.index);
+      if (member.is_group || entry == hosted.end()) continue;
+      const Settings& runs_on = topology.components[member.index].settings->map("runs_on");
+      entry->second.scale_out_time = hosted_start_time(scaling, runs_on.distribution("start"));
+      entry->second.start_failure_probability = scaling.number_or("fails_to_start", 0.0);
+    }
+  }
+}
+
+void add_disruption_budgets(const Topology& topology, const System& system,
+                            std::map<std::size_t, HostedComponent>& hosted, ModelBuilder& model) {
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const TopologyGroup& group = topology.groups[g];
+    if (!group.settings.has("budget")) continue;
+    HostedComponent::DisruptionBudget budget{min_healthy_function(group.settings.map("budget")),
+                                             {}};
+    for (const auto& member : system.groups[g].members) {
+      budget.healthy.push_back(healthy_signal(member, model));
+      const bool autoscales =
+          member.component != nullptr && member.component->is_present != kNone<SignalId>;
+      if (autoscales) budget.is_present.push_back(member.component->is_present);
+    }
+    for (std::size_t m = 0; m < group.members.size(); ++m) {
+      const auto entry = hosted.find(group.members[m].index);
+      if (group.members[m].is_group || entry == hosted.end()) continue;
+      budget.self_healthy = budget.healthy[m];
+      entry->second.budgets.push_back(budget);
     }
   }
 }
@@ -44,70 +69,60 @@ void note_starts(const Topology& topology, std::map<std::size_t, HostedComponent
 }  // namespace
 
 void compile_hosts(const Topology& topology, std::map<std::size_t, HostedComponent>& hosted,
-                   const std::function<SignalId(std::size_t group)>& stands, System& system,
-                   ModelBuilder& model) {
-  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-    const TopologyGroup& group = topology.groups[g];
-    if (!group.settings.has("budget")) continue;
-    HostedComponent::Budget budget{required(group.settings.record("budget")), {}};
-    for (const auto& member : system.groups[g].members) {
-      budget.healthy.push_back(healthy(member, model));
-      const bool scales = member.component != nullptr && member.component->there != kNone<SignalId>;
-      if (scales) budget.there.push_back(member.component->there);
-    }
-    for (std::size_t m = 0; m < group.members.size(); ++m) {
-      const auto at = hosted.find(group.members[m].index);
-      if (group.members[m].group || at == hosted.end()) continue;
-      budget.self = budget.healthy[m];
-      at->second.budgets.push_back(budget);
-    }
-  }
-  note_starts(topology, hosted);
-  std::vector<const HostedComponent*> all;
-  CellId freed = kNone<CellId>;
+                   const std::function<SignalId(std::size_t group)>& group_available,
+                   System& system, ModelBuilder& model) {
+  add_disruption_budgets(topology, system, hosted, model);
+  set_scale_out_starts(topology, hosted);
+  std::vector<const HostedComponent*> all_hosted;
+  CellId capacity_freed = kNone<CellId>;
   for (auto& [c, component] : hosted) {
-    all.push_back(&component);
-    const TopologyComponent& of = topology.components[c];
-    component.takes = taken_by(of.settings->record("runs_on"));
-    component.moves = of.settings->record("runs_on").truth("moves");
-    if (!component.moves && !component.budgets.empty()) {
-      component.holds = model.cell({of.name + "/holds its host", 0, 1, 1});
-      system.components[of.hosts[of.first_host]].carries.push_back(model.flag(component.holds));
+    all_hosted.push_back(&component);
+    const TopologyComponent& config = topology.components[c];
+    component.requests = resource_requests_of(config.settings->map("runs_on"));
+    component.can_move = config.settings->map("runs_on").boolean("moves");
+    if (!component.can_move && !component.budgets.empty()) {
+      component.blocks_drain = model.add_cell({config.name + "/holds its host", 0, 1, 1});
+      system.components[config.hosts[config.initial_host]].hosted.push_back(
+          model.nonzero_signal(component.blocks_drain));
     }
-    const bool bounded = std::ranges::any_of(
-        of.hosts, [&](std::size_t h) { return topology.components[h].settings->has("room"); });
-    if (bounded && freed == kNone<CellId>) freed = model.cell({"hosts/freed", 0, 1, 0});
+    const bool has_limit = std::ranges::any_of(
+        config.hosts, [&](std::size_t h) { return topology.components[h].settings->has("room"); });
+    if (has_limit && capacity_freed == kNone<CellId>)
+      capacity_freed = model.add_cell({"hosts/freed", 0, 1, 0});
   }
   for (const auto& [c, component] : hosted) {
-    const TopologyComponent& of = topology.components[c];
-    const Settings& settings = of.settings->record("runs_on");
-    // What moves must be gone before its host leaves.
-    for (std::size_t h = 0; settings.truth("moves") && h < of.hosts.size(); ++h) {
-      system.components[of.hosts[h]].carries.push_back(component.here[h]);
+    const TopologyComponent& config = topology.components[c];
+    const Settings& settings = config.settings->map("runs_on");
+    // A host cannot finish draining while a movable component is still on it.
+    for (std::size_t h = 0; settings.boolean("moves") && h < config.hosts.size(); ++h) {
+      system.components[config.hosts[h]].hosted.push_back(component.is_on_host[h]);
     }
-    const SignalId scheduler = of.scheduler ? stands(*of.scheduler) : kNone<SignalId>;
-    std::vector<Room> room;
-    for (const std::size_t h : of.hosts) room.push_back(room_of(*topology.components[h].settings));
-    compile_moves(component, all, scheduler, room, freed, settings, model);
+    const SignalId scheduler =
+        config.scheduler_group ? group_available(*config.scheduler_group) : kNone<SignalId>;
+    std::vector<HostResources> host_capacity;
+    for (const std::size_t h : config.hosts)
+      host_capacity.push_back(host_capacity_of(*topology.components[h].settings));
+    compile_rescheduling(component, all_hosted, scheduler, host_capacity, capacity_freed, settings,
+                         model);
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
     if (!group.settings.has("provisioning")) continue;
-    std::vector<Room> room;
-    for (const Ref host : group.members) {
-      room.push_back(room_of(*topology.components[host.index].settings));
+    std::vector<HostResources> host_capacity;
+    for (const EntityRef host : group.members) {
+      host_capacity.push_back(host_capacity_of(*topology.components[host.index].settings));
     }
-    std::vector<const HostedComponent*> on_them;
+    std::vector<const HostedComponent*> guests;
     for (const auto& [c, component] : hosted) {
       const std::vector<std::size_t>& hosts = topology.components[c].hosts;
-      if (std::ranges::any_of(group.members, [&](const Ref host) {
+      if (std::ranges::any_of(group.members, [&](const EntityRef host) {
             return std::ranges::count(hosts, host.index) > 0;
           })) {
-        on_them.push_back(&component);
+        guests.push_back(&component);
       }
     }
-    compile_provisioning(system.groups[g], group.settings.record("provisioning"), on_them, room,
-                         model);
+    compile_provisioning(system.groups[g], group.settings.map("provisioning"), guests,
+                         host_capacity, model);
   }
 }
 

@@ -1,4 +1,4 @@
-// Which components run on which hosts, and who may leave one when it is drained.
+// Compiles hosting: rescheduling between hosts, disruption budgets and host provisioning.
 #pragma once
 
 #include <functional>
@@ -9,9 +9,9 @@
 
 namespace nines {
 
-/// `hosted`: by component. `stands`: the signal that says so of a group.
+/// `hosted` is keyed by component index. `group_available` returns a group's availability signal.
 void compile_hosts(const Topology& topology, std::map<std::size_t, HostedComponent>& hosted,
-                   const std::function<SignalId(std::size_t group)>& stands, System& system,
-                   ModelBuilder& model);
+                   const std::function<SignalId(std::size_t group)>& group_available,
+                   System& system, ModelBuilder& model);
 
 }  // namespace nines

@@ -9,44 +9,43 @@
 namespace nines {
 
 void add_loads(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model) {
-  spec.load_factors = compile_load(service.name, service.settings, model);
-  const std::vector<Entry>& profile = service.settings.table("profile");
+  spec.load_factors = compile_load_factors(service.name, service.settings, model);
+  const std::vector<TableEntry>& profile = service.settings.table("profile");
   if (profile.empty()) return;
-  std::optional<ProfileClash> clash;
-  const Profile week = profile_of(profile, clash);
+  std::optional<ProfileOverlap> overlap;
+  const WeeklyProfile week = make_weekly_profile(profile, overlap);
   const CellId level =
       compile_profile(service.name, week, "the load of " + service.name + " changes", model);
-  spec.hours = week.hours();
+  spec.hourly_load = week.hourly_means();
   for (std::size_t k = 0; k < week.levels.size(); ++k) {
-    spec.loads.emplace_back(model.equals(level, static_cast<int>(k)), week.levels[k]);
+    spec.load_levels.emplace_back(model.equals_signal(level, static_cast<int>(k)), week.levels[k]);
   }
 }
 
-bool load_grows(const Topology& topology) {
+bool has_load_growth(const Topology& topology) {
   return std::ranges::any_of(topology.services, [](const TopologyService& service) {
     return service.settings.number_or("growth", 0.0) > 0;
   });
 }
 
-bool has_stages(const Topology& topology) {
+bool has_scaling_stages(const Topology& topology) {
   return std::ranges::any_of(topology.groups, [](const TopologyGroup& group) {
-    return group.settings.has("scaling") &&
-           !group.settings.record("scaling").table("stages").empty();
+    return group.settings.has("scaling") && !group.settings.map("scaling").table("stages").empty();
   });
 }
 
-bool comes_once(const Topology& topology) {
-  const auto once = [](const Settings& planned) { return schedule_of(planned).once(); };
-  return std::ranges::any_of(topology.work,
-                             [&](const TopologyWork& work) { return once(work.settings); }) ||
+bool has_one_off_event(const Topology& topology) {
+  const auto is_one_off = [](const Settings& event) { return schedule_of(event).is_one_off(); };
+  return std::ranges::any_of(topology.planned_work,
+                             [&](const PlannedWork& work) { return is_one_off(work.settings); }) ||
          std::ranges::any_of(topology.experiments,
-                             [&](const TopologyWork& experiment) {
-                               return once(experiment.settings) && !experiment.is_asked;
+                             [&](const PlannedWork& experiment) {
+                               return is_one_off(experiment.settings) && !experiment.is_selected;
                              }) ||
          std::ranges::any_of(topology.services, [&](const TopologyService& service) {
-           const std::vector<Entry>& surges = service.settings.table("surges");
-           return std::ranges::any_of(surges,
-                                      [&](const Entry& surge) { return once(surge.settings); });
+           const std::vector<TableEntry>& surges = service.settings.table("surges");
+           return std::ranges::any_of(
+               surges, [&](const TableEntry& surge) { return is_one_off(surge.settings); });
          });
 }
 

@@ -1,4 +1,4 @@
-// The load of a service over time.
+// Compiles time-varying load, and detects events that rule out a steady state.
 #pragma once
 
 #include "models/compiled/service.hpp"
@@ -6,14 +6,14 @@
 
 namespace nines {
 
-/// Adds the profile of a service, its growth and its surges.
+/// Adds the weekly load profile, growth and surges of `service` to `spec`.
 void add_loads(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model);
 
-// None of these has a long run.
-bool load_grows(const Topology& topology);
-/// A group gets more members at a stated time.
-bool has_stages(const Topology& topology);
-/// Planned work or a surge comes at one stated time.
-bool comes_once(const Topology& topology);
+// A topology has no steady state if any of these three functions returns true.
+bool has_load_growth(const Topology& topology);
+/// True if a group gains members at a scheduled time.
+bool has_scaling_stages(const Topology& topology);
+/// True if maintenance, an experiment or a surge is scheduled to happen only once.
+bool has_one_off_event(const Topology& topology);
 
 }  // namespace nines

@@ -9,13 +9,14 @@ double longest_mean_repair_s(const System& system) {
   double longest_s = 0.0;
   for (const Mode& mode : model.modes) {
     const Component& component = model.components[index(mode.component)];
-    const double restart_s =
-        component.restart == kNone<LawId> ? 0.0 : model.law(component.restart).mean();
-    const double repair_s = model.law(mode.repair).mean();
+    const double restart_s = component.restart_time == kNone<DistributionId>
+                                 ? 0.0
+                                 : model.distribution(component.restart_time).mean();
+    const double repair_s = model.distribution(mode.repair_time).mean();
     longest_s = std::max(longest_s, repair_s + restart_s);
   }
   for (const CompiledGroup& group : system.groups) {
-    longest_s = std::max(longest_s, group.longest_wait_s);
+    longest_s = std::max(longest_s, group.longest_mean_wait_s);
   }
   return longest_s;
 }

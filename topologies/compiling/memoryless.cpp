@@ -10,25 +10,25 @@
 namespace nines {
 namespace {
 
-/// An exponential law of the same mean; a law that is always 0 stays.
-LawPtr without_memory(const LawPtr& law) {
-  const double mean_s = law->mean();
-  if (std::isinf(mean_s) && !law->memoryless_rate()) {
-    throw std::invalid_argument(
-        fmt::format("--memoryless: the law {} has no finite mean to keep", law->text()));
+/// Returns an exponential with the same mean. "Always 0" and "never" are returned unchanged.
+DistributionPtr to_exponential(const DistributionPtr& distribution) {
+  const double mean_s = distribution->mean();
+  if (std::isinf(mean_s) && !distribution->memoryless_rate()) {
+    throw std::invalid_argument(fmt::format("--memoryless: the law {} has no finite mean to keep",
+                                            distribution->to_string()));
   }
-  return mean_s > 0 && std::isfinite(mean_s) ? exponential(mean_s) : law;
+  return mean_s > 0 && std::isfinite(mean_s) ? exponential(mean_s) : distribution;
 }
 
 }  // namespace
 
 void make_memoryless(ModelBuilder& model) {
-  // Equal laws stay one object, so that their draws are still made together.
-  auto replaced = std::make_shared<std::map<LawPtr, LawPtr>>();
-  model.filter_laws([replaced](const LawPtr& law) {
-    LawPtr& twin = (*replaced)[law];
-    if (!twin) twin = without_memory(law);
-    return twin;
+  // Cache the replacements, so that shared distributions stay shared and are sampled in batches.
+  auto replacements = std::make_shared<std::map<DistributionPtr, DistributionPtr>>();
+  model.set_distribution_filter([replacements](const DistributionPtr& distribution) {
+    DistributionPtr& replacement = (*replacements)[distribution];
+    if (!replacement) replacement = to_exponential(distribution);
+    return replacement;
   });
 }
 

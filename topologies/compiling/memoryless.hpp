@@ -1,12 +1,12 @@
-// Laws without memory, for comparisons with the exact answer.
+// Makes all distributions exponential, so that a simulation can be compared with the Markov chain.
 #pragma once
 
 #include "engine/contract/builder.hpp"
 
 namespace nines {
 
-/// Replaces every law that is added from now on by an exponential one of the same mean. The builder
-/// then throws std::invalid_argument if a law has no finite mean to keep.
+/// Replaces each distribution added to `model` from now on by an exponential with the same mean.
+/// Adding a distribution without a finite mean then throws std::invalid_argument.
 void make_memoryless(ModelBuilder& model);
 
 }  // namespace nines

@@ -9,237 +9,251 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/alerts.hpp"
-#include "topologies/compiling/alert_sight.hpp"
-#include "topologies/compiling/watching.hpp"
+#include "topologies/compiling/alert_coverage.hpp"
+#include "topologies/compiling/alert_targets.hpp"
 
 namespace nines {
 namespace {
 
-/// Something that an alert watches, and how the crew is told of it.
-struct Told {
+/// One target of an alert, with the signals through which it pages the crew.
+struct PagingTarget {
   std::size_t alert = 0;
-  Below of;
-  CompiledAlert::Target by;
+  DependencySet dependencies;
+  CompiledAlert::TargetSignals signals;
 };
 
-class OnCall {
+class OnCallCompiler {
  public:
-  OnCall(const Topology& topology, const std::function<SignalId(Ref)>& usable, System& system,
-         ModelBuilder& model)
-      : topology_(topology), usable_(usable), system_(system), model_(model) {
+  OnCallCompiler(const Topology& topology,
+                 const std::function<SignalId(EntityRef)>& availability_of, System& system,
+                 ModelBuilder& model)
+      : topology_(topology), availability_of_(availability_of), system_(system), model_(model) {
     for (const CompiledComponent& component : system.components) {
-      for (const CompiledMode& mode : component.modes) mode_[index(mode.id)] = {&component, &mode};
+      for (const CompiledMode& mode : component.modes)
+        modes_by_id_[index(mode.id)] = {&component, &mode};
     }
   }
 
-  void compile(const std::vector<CrewJob>& repairs, const Remedies& remedies) {
-    for (std::size_t a = 0; a < topology_.alerts.size(); ++a) add(a);
+  void compile(const std::vector<CrewJob>& repairs, const ReleaseRollbacks& rollbacks) {
+    for (std::size_t a = 0; a < topology_.alerts.size(); ++a) add_alert(a);
     for (const TopologyCrew& crew : topology_.crews) {
-      if (crew.is_called) add(crew, repairs, remedies);
+      if (crew.is_on_call) add_crew(crew, repairs, rollbacks);
     }
   }
 
  private:
-  void add(std::size_t a) {
+  void add_alert(std::size_t a) {
     const TopologyAlert& alert = topology_.alerts[a];
-    std::vector<Watched> watched;
-    std::vector<Told>& told = told_[alert.settings.name("calls").name];
-    const std::size_t before = told.size();
-    for (Target& target : targets_of(topology_, alert, usable_, system_)) {
-      told.push_back({a, std::move(target.of), {}});
+    std::vector<AlertCondition> watched;
+    std::vector<PagingTarget>& crew_targets = targets_by_crew_[alert.settings.name("calls").name];
+    const std::size_t first_target = crew_targets.size();
+    for (AlertTarget& target : alert_targets(topology_, alert, availability_of_, system_)) {
+      crew_targets.push_back({a, std::move(target.dependencies), {}});
       watched.push_back(std::move(target.watched));
     }
     std::vector<SignalId> needs;
-    for (const Ref need : alert.needs) needs.push_back(usable_(need));
+    for (const EntityRef need : alert.dependencies) needs.push_back(availability_of_(need));
     const CompiledAlert compiled =
         compile_alert(alert.name, alert.settings, std::move(watched), needs, model_);
     for (std::size_t i = 0; i < compiled.targets.size(); ++i) {
-      told[before + i].by = compiled.targets[i];
+      crew_targets[first_target + i].signals = compiled.targets[i];
     }
-    if (compiled.alarm == kNone<CellId>) return;
-    CalledJob job;
+    if (compiled.false_alarm == kNone<CellId>) return;
+    OnCallJob job;
     job.name = "false alarm of " + alert.name;
     job.crew = alert.settings.name("calls").name;
-    job.alarm = compiled.alarm;
-    alarms_.push_back(std::move(job));
+    job.false_alarm = compiled.false_alarm;
+    false_alarms_.push_back(std::move(job));
   }
 
-  void add(const TopologyCrew& crew, const std::vector<CrewJob>& repairs,
-           const Remedies& remedies) {
-    std::vector<CalledJob> own;
-    std::vector<std::size_t> after_faults;  // such as takeovers
+  void add_crew(const TopologyCrew& crew, const std::vector<CrewJob>& repairs,
+                const ReleaseRollbacks& rollbacks) {
+    std::vector<OnCallJob> jobs;
+    std::vector<std::size_t> task_indices;  // jobs that follow a fault, such as a manual failover
     for (const CrewJob& repair : repairs) {
       if (repair.crew != crew.name) continue;
-      own.push_back({repair});
-      learn_of_repair(own.back());
+      jobs.push_back({repair});
+      set_repair_detection(jobs.back());
     }
     for (const CompiledGroup& group : system_.groups) {
-      for (const CompiledGroup::Task& task : group.tasks) {
+      for (const CompiledGroup::CrewTask& task : group.crew_tasks) {
         if (task.crew != crew.name) continue;
-        after_faults.push_back(own.size());
-        own.push_back(job_of(group, task));
-        learn_of_work(own.back(), nullptr, kNone<CellId>);
+        task_indices.push_back(jobs.size());
+        jobs.push_back(make_job(group, task));
+        set_task_detection(jobs.back(), nullptr, kNone<CellId>);
       }
     }
-    for (const auto& [release, remedy] : remedies) add_remedy(crew.name, *release, remedy, own);
-    std::ranges::copy_if(alarms_, std::back_inserter(own),
-                         [&](const CalledJob& alarm) { return alarm.crew == crew.name; });
-    if (own.empty()) return;
-    find_same_faults(own, after_faults);
-    const std::vector<CellId> states = compile_crew(crew.name, crew.settings, own, model_);
+    for (const auto& [release, rollback] : rollbacks)
+      add_rollback_jobs(crew.name, *release, rollback, jobs);
+    std::ranges::copy_if(false_alarms_, std::back_inserter(jobs),
+                         [&](const OnCallJob& alarm) { return alarm.crew == crew.name; });
+    if (jobs.empty()) return;
+    link_related_jobs(jobs, task_indices);
+    const std::vector<CellId> states = compile_crew(crew.name, crew.settings, jobs, model_);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
-      for (std::size_t i = 0; i < own.size(); ++i) {
-        if (own[i].alarm != kNone<CellId> || !concerns(own[i], below_service(s))) continue;
-        system_.services[s].attended.push_back({own[i].mode, states[i]});
+      for (std::size_t i = 0; i < jobs.size(); ++i) {
+        if (jobs[i].false_alarm != kNone<CellId> || !involves(jobs[i], service_dependencies(s)))
+          continue;
+        system_.services[s].crew_jobs.push_back({jobs[i].mode, states[i]});
       }
     }
   }
 
-  CalledJob job_of(const CompiledGroup& group, const CompiledGroup::Task& task) const {
-    return {
-        {model_.timer(task.timer).name, task.crew}, task.timer, {task.law}, kNone<TimerId>, &group};
+  OnCallJob make_job(const CompiledGroup& group, const CompiledGroup::CrewTask& task) const {
+    return {{model_.timer(task.timer).name, task.crew},
+            task.timer,
+            {task.duration},
+            kNone<TimerId>,
+            &group};
   }
 
-  /// The person who has noticed a bad release undoes it; another crew is told at once.
-  void add_remedy(const std::string& crew, const TopologyWork& release, const Remedy& remedy,
-                  std::vector<CalledJob>& jobs) {
-    const Settings& bad = release.settings.record("bad");
+  /// Adds the jobs of `crew` for a bad release. If one crew both detects and rolls back, the same
+  /// person does both; otherwise the second crew is notified immediately.
+  void add_rollback_jobs(const std::string& crew, const PlannedWork& release,
+                         const RollbackTimers& rollback, std::vector<OnCallJob>& jobs) {
+    const Settings& bad = release.settings.map("bad");
     const CompiledGroup& group = system_.groups[*release.group];
-    const bool undoes = bad.crew("undone") == crew;
+    const bool rolls_back = bad.crew("undone") == crew;
     if (bad.crew("noticed") != crew) {
-      if (undoes) jobs.push_back(job_of(group, {crew, remedy.undo, remedy.undone}));
+      if (rolls_back)
+        jobs.push_back(make_job(group, {crew, rollback.rollback_timer, rollback.rollback_time}));
       return;
     }
-    CalledJob& job = jobs.emplace_back(job_of(group, {crew, remedy.notice, remedy.noticed}));
-    learn_of_work(job, &release, remedy.rests);
-    if (!undoes) return;
-    job.then = remedy.undo;
-    job.laws.push_back(remedy.undone);
+    OnCallJob& job =
+        jobs.emplace_back(make_job(group, {crew, rollback.notice_timer, rollback.notice_delay}));
+    set_task_detection(job, &release, rollback.settled);
+    if (!rolls_back) return;
+    job.follow_up_timer = rollback.rollback_timer;
+    job.task_times.push_back(rollback.rollback_time);
   }
 
-  /// Work on a group, as a takeover, has the same cause as repairs of what its members depend on.
-  void find_same_faults(std::vector<CalledJob>& jobs, const std::vector<std::size_t>& after) {
-    for (const std::size_t i : after) {
-      Below group;
-      group.add(*jobs[i].on);
+  /// Links each group task, such as a failover, to the repairs that may share its root cause.
+  void link_related_jobs(std::vector<OnCallJob>& jobs,
+                         const std::vector<std::size_t>& task_indices) {
+    for (const std::size_t i : task_indices) {
+      DependencySet dependencies;
+      dependencies.add(*jobs[i].group);
       for (std::size_t j = 0; j < jobs.size(); ++j) {
         if (jobs[j].mode == kNone<ModeId>) continue;
-        if (group.components.count(mode_.at(index(jobs[j].mode)).first) == 0) continue;
-        jobs[i].same_fault.push_back(j);
-        jobs[j].same_fault.push_back(i);
+        if (dependencies.components.count(modes_by_id_.at(index(jobs[j].mode)).first) == 0)
+          continue;
+        jobs[i].same_fault_jobs.push_back(j);
+        jobs[j].same_fault_jobs.push_back(i);
       }
     }
   }
 
-  // ---- How a crew learns of a job ----
+  // ---- How a crew detects a job ----
 
-  /// A failed component is known when an alert tells of it, though that may watch only the group or
-  /// the service, and fire when all its redundancy is lost.
-  void learn_of_repair(CalledJob& job) {
-    std::vector<const Told*> told;
-    for (const Told& watched : told_[job.crew]) {
-      if (concerns(job, watched.of) && could_tell_of_repair(watched, job)) told.push_back(&watched);
+  /// Connects a repair to the alerts that can detect the failure. An alert on a whole group or
+  /// service may fire only once all redundancy is lost.
+  void set_repair_detection(OnCallJob& job) {
+    std::vector<const PagingTarget*> targets;
+    for (const PagingTarget& target : targets_by_crew_[job.crew]) {
+      if (involves(job, target.dependencies) && can_detect(target, job)) targets.push_back(&target);
     }
-    learn(job, told);
-    wait_for_outage(job);
+    connect_alerts(job, targets);
+    detect_on_outage(job);
   }
 
-  /// Work such as a takeover is wanted because something is amiss already: what no alert sees then
-  /// is known at once. A bad release may reach more members, until an alert does see it.
-  void learn_of_work(CalledJob& job, const TopologyWork* release, CellId rests) {
-    std::vector<const Told*> told;
-    for (const Told& watched : told_[job.crew]) {
-      if (!concerns(job, watched.of)) continue;
-      if (release == nullptr || sight().sees_release(watched.alert, *release)) {
-        told.push_back(&watched);
+  /// Connects a task to its alerts. A task that no alert detects, such as a failover, is known
+  /// immediately. A bad `release` may instead keep spreading until an alert fires.
+  void set_task_detection(OnCallJob& job, const PlannedWork* release, CellId settled) {
+    std::vector<const PagingTarget*> targets;
+    for (const PagingTarget& target : targets_by_crew_[job.crew]) {
+      if (!involves(job, target.dependencies)) continue;
+      if (release == nullptr || coverage().detects_bad_release(target.alert, *release)) {
+        targets.push_back(&target);
       }
     }
-    learn(job, told);
-    if (release != nullptr) wait_for_outage(job, rests);
+    connect_alerts(job, targets);
+    if (release != nullptr) detect_on_outage(job, settled);
   }
 
-  /// What harms nobody may stay unnoticed. An outage that no alert sees is known at once, and so is
-  /// a bad release that `rests`.
-  void wait_for_outage(CalledJob& job, CellId rests = kNone<CellId>) {
-    if (job.quiet == kNone<SignalId>) return;
+  /// Lets a harmless fault stay undetected. The crew still learns of the job without an alert when
+  /// a service goes down, or when a bad release stops spreading (`settled`).
+  void detect_on_outage(OnCallJob& job, CellId settled = kNone<CellId>) {
+    if (job.alerts_clear == kNone<SignalId>) return;
     std::vector<SignalId> available;
-    if (rests != kNone<CellId>) available.push_back(model_.equals(rests, 0));
+    if (settled != kNone<CellId>) available.push_back(model_.equals_signal(settled, 0));
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
-      if (concerns(job, below_service(s))) available.push_back(system_.services[s].available);
+      if (involves(job, service_dependencies(s)))
+        available.push_back(system_.services[s].available);
     }
     if (available.empty()) {
-      job.quiet = kNone<SignalId>;
+      job.alerts_clear = kNone<SignalId>;
     } else {
-      job.well = gate(std::move(available), true);
+      job.services_up = shared_gate(std::move(available), true);
     }
   }
 
-  void learn(CalledJob& job, const std::vector<const Told*>& by) {
-    if (by.empty()) return;
-    std::vector<SignalId> told;
+  void connect_alerts(OnCallJob& job, const std::vector<const PagingTarget*>& targets) {
+    if (targets.empty()) return;
+    std::vector<SignalId> paged;
     std::vector<SignalId> quiet;
-    for (const Told* watched : by) {
-      told.push_back(watched->by.told);
-      quiet.push_back(watched->by.quiet);
+    for (const PagingTarget* target : targets) {
+      paged.push_back(target->signals.acknowledged);
+      quiet.push_back(target->signals.condition_clear);
     }
-    job.noticed = gate(std::move(told), false);
-    job.quiet = gate(std::move(quiet), true);
+    job.alerted = shared_gate(std::move(paged), false);
+    job.alerts_clear = shared_gate(std::move(quiet), true);
   }
 
-  bool could_tell_of_repair(const Told& watched, const CalledJob& job) {
-    const CompiledComponent* component = mode_.at(index(job.mode)).first;
-    const auto* mode = mode_.at(index(job.mode)).second;
+  bool can_detect(const PagingTarget& target, const OnCallJob& job) {
+    const CompiledComponent* component = modes_by_id_.at(index(job.mode)).first;
+    const auto* mode = modes_by_id_.at(index(job.mode)).second;
     if (mode->takes_down()) return true;
     const auto c = static_cast<std::size_t>(
         std::ranges::find_if(system_.components,
-                             [&](const CompiledComponent& each) { return &each == component; }) -
+                             [&](const CompiledComponent& other) { return &other == component; }) -
         system_.components.begin());
-    return sight().sees_failure(watched.alert, c, mode->like);
+    return coverage().detects_failure(target.alert, c, mode->behaves_like);
   }
 
-  /// A repair of something among these, or work on it.
-  bool concerns(const CalledJob& job, const Below& among) const {
-    if (job.on == nullptr) {
-      return among.components.count(mode_.at(index(job.mode)).first) > 0;
+  /// True if `job` repairs, or works on, a component or group in `dependencies`.
+  bool involves(const OnCallJob& job, const DependencySet& dependencies) const {
+    if (job.group == nullptr) {
+      return dependencies.components.count(modes_by_id_.at(index(job.mode)).first) > 0;
     }
-    return among.groups.count(job.on) > 0 ||
-           std::ranges::any_of(job.on->members, [&](const auto& member) {
-             return among.components.count(member.component) > 0;
+    return dependencies.groups.count(job.group) > 0 ||
+           std::ranges::any_of(job.group->members, [&](const auto& member) {
+             return dependencies.components.count(member.component) > 0;
            });
   }
 
-  const Below& below_service(std::size_t s) {
-    const auto [known, is_new] = below_.try_emplace(s);
-    if (is_new) known->second = below(topology_, system_, system_.services[s]);
-    return known->second;
+  const DependencySet& service_dependencies(std::size_t s) {
+    const auto [cached, is_new] = dependencies_by_service_.try_emplace(s);
+    if (is_new) cached->second = dependencies_of(topology_, system_, system_.services[s]);
+    return cached->second;
   }
 
-  AlertSight& sight() {
-    if (!sight_) sight_.emplace(topology_);
-    return *sight_;
+  AlertCoverage& coverage() {
+    if (!coverage_) coverage_.emplace(topology_);
+    return *coverage_;
   }
 
-  /// Any of them, or all.
-  SignalId gate(std::vector<SignalId> of, bool all) {
-    if (of.size() == 1) return of.front();
-    const auto [known, is_new] = gates_.try_emplace({all, of});
+  /// Returns a cached AND gate over `inputs` if `needs_all`, otherwise an OR gate.
+  SignalId shared_gate(std::vector<SignalId> inputs, bool needs_all) {
+    if (inputs.size() == 1) return inputs.front();
+    const auto [cached, is_new] = gate_cache_.try_emplace({needs_all, inputs});
     if (is_new) {
-      known->second = model_.gate(fmt::format("on call/{}", gates_.size()),
-                                  all ? static_cast<int>(of.size()) : 1, of);
+      cached->second = model_.add_gate(fmt::format("on call/{}", gate_cache_.size()),
+                                       needs_all ? static_cast<int>(inputs.size()) : 1, inputs);
     }
-    return known->second;
+    return cached->second;
   }
 
   const Topology& topology_;
-  const std::function<SignalId(Ref)>& usable_;
+  const std::function<SignalId(EntityRef)>& availability_of_;
   System& system_;
   ModelBuilder& model_;
-  std::unordered_map<std::size_t, std::pair<const CompiledComponent*, const CompiledMode*>> mode_;
-  std::map<std::string, std::vector<Told>> told_;  ///< by crew
-  std::vector<CalledJob> alarms_;
-  std::map<std::size_t, Below> below_;  ///< by service
-  std::map<std::pair<bool, std::vector<SignalId>>, SignalId> gates_;
-  std::optional<AlertSight> sight_;
+  std::unordered_map<std::size_t, std::pair<const CompiledComponent*, const CompiledMode*>>
+      modes_by_id_;
+  std::map<std::string, std::vector<PagingTarget>> targets_by_crew_;
+  std::vector<OnCallJob> false_alarms_;
+  std::map<std::size_t, DependencySet> dependencies_by_service_;
+  std::map<std::pair<bool, std::vector<SignalId>>, SignalId> gate_cache_;
+  std::optional<AlertCoverage> coverage_;
 };
 
 }  // namespace
@@ -247,14 +261,15 @@ class OnCall {
 void prepare_alerts(const Topology& topology, System& system) {
   for (const TopologyAlert& alert : topology.alerts) {
     if (!alert.settings.has("utilisation_above")) continue;
-    for (const Ref ref : alert.watches) system.groups[ref.index].tells_use = true;
+    for (const EntityRef ref : alert.watched_entities) system.groups[ref.index].needs_usage = true;
   }
 }
 
-void compile_on_call(const Topology& topology, const std::function<SignalId(Ref)>& usable,
-                     const std::vector<CrewJob>& repairs, const Remedies& remedies, System& system,
-                     ModelBuilder& model) {
-  OnCall(topology, usable, system, model).compile(repairs, remedies);
+void compile_on_call(const Topology& topology,
+                     const std::function<SignalId(EntityRef)>& availability_of,
+                     const std::vector<CrewJob>& repairs, const ReleaseRollbacks& rollbacks,
+                     System& system, ModelBuilder& model) {
+  OnCallCompiler(topology, availability_of, system, model).compile(repairs, rollbacks);
 }
 
 }  // namespace nines

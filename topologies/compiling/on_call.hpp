@@ -1,4 +1,4 @@
-// Alerts, the crews that they call, and what these have to do.
+// Compiles alerts, the on-call crews that they page, and the jobs of those crews.
 #pragma once
 
 #include <functional>
@@ -11,16 +11,17 @@
 
 namespace nines {
 
-/// The remedies of planned work that may be a bad release.
-using Remedies = std::vector<std::pair<const TopologyWork*, Remedy>>;
+/// Each deployment that may be a bad release, with the timers for detecting and rolling it back.
+using ReleaseRollbacks = std::vector<std::pair<const PlannedWork*, RollbackTimers>>;
 
-/// Before services are compiled: what alerts want to know of groups.
+/// Marks the groups whose utilisation an alert watches. Call this before compiling the services.
 void prepare_alerts(const Topology& topology, System& system);
 
-/// Alerts, and crews that must be called, or that have more to do than `repairs`. `usable` tells of
-/// a component that it is usable, and of a group that it stands.
-void compile_on_call(const Topology& topology, const std::function<SignalId(Ref)>& usable,
-                     const std::vector<CrewJob>& repairs, const Remedies& remedies, System& system,
-                     ModelBuilder& model);
+/// Compiles the alerts, and the crews that must be paged or do more than `repairs`.
+/// `availability_of` returns the signal that a component is usable or that a group is available.
+void compile_on_call(const Topology& topology,
+                     const std::function<SignalId(EntityRef)>& availability_of,
+                     const std::vector<CrewJob>& repairs, const ReleaseRollbacks& rollbacks,
+                     System& system, ModelBuilder& model);
 
 }  // namespace nines

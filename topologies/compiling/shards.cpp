@@ -6,30 +6,30 @@
 
 namespace nines {
 
-void find_voters(const Topology& topology, const System& system, std::size_t g, const Graph& graph,
-                 GroupView& view, ModelBuilder& model) {
+void add_shard_voters(const Topology& topology, const System& system, std::size_t g,
+                      const NetworkGraph& graph, PolicyInputs& view, ModelBuilder& model) {
   const std::optional<TopologyGroup::Shard>& shard = topology.groups[g].shard;
   if (!shard || !shard->primaries_vote) return;
   const CompiledGroup& group = system.groups[g];
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
-  const std::size_t first = g - shard->number;
-  for (std::size_t s = first; s < first + shard->of; ++s) {
-    view.shards.emplace_back();
+  const std::size_t first = g - shard->index;
+  for (std::size_t s = first; s < first + shard->shard_count; ++s) {
+    view.shard_voters.emplace_back();
     for (const CompiledGroup::Member& member : system.groups[s].members) {
-      view.shards.back().push_back({&member, {}});
-      for (const CompiledGroup::Member& own : group.members) {
-        pairs.emplace_back(own.component, member.component);
+      view.shard_voters.back().push_back({&member, {}});
+      for (const CompiledGroup::Member& local_member : group.members) {
+        pairs.emplace_back(local_member.component, member.component);
       }
     }
   }
-  if (!graph.networked) return;
+  if (!graph.has_network) return;
   const std::vector<SignalId> signals =
-      compile_reach(group.name + "/reach of primaries", graph, pairs, model);
+      compile_reachability(group.name + "/reach of primaries", graph, pairs, model);
   auto next = signals.begin();
-  for (std::vector<GroupView::Voter>& of : view.shards) {
-    for (GroupView::Voter& voter : of) {
+  for (std::vector<PolicyInputs::Voter>& shard_voters : view.shard_voters) {
+    for (PolicyInputs::Voter& voter : shard_voters) {
       const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
-      voter.reach.assign(next, end);
+      voter.reachable.assign(next, end);
       next = end;
     }
   }
@@ -37,93 +37,99 @@ void find_voters(const Topology& topology, const System& system, std::size_t g, 
 
 namespace {
 
-/// A member of several shards: it has its data when it has those of all.
-CompiledGroup::Member joined_member(const Ref ref, const TopologyGroup::Shard& shard,
-                                    std::size_t first, const Topology& topology, bool reads,
+/// Returns the merged view of a member of several shards, which needs its data in all of them.
+CompiledGroup::Member merged_member(const EntityRef ref, const TopologyGroup::Shard& shard,
+                                    std::size_t first, const Topology& topology, bool for_reads,
                                     const System& system) {
   CompiledGroup::Member member;
   member.component = &system.components[ref.index];
   member.usable = member.component->usable;
-  for (std::size_t s = first; s < first + shard.of; ++s) {
-    const std::vector<Ref>& members = topology.groups[s].members;
-    const auto at = std::ranges::find(members, ref);
-    if (at == members.end()) continue;
+  for (std::size_t s = first; s < first + shard.shard_count; ++s) {
+    const std::vector<EntityRef>& members = topology.groups[s].members;
+    const auto position = std::ranges::find(members, ref);
+    if (position == members.end()) continue;
     const CompiledGroup& group = system.groups[s];
-    const CompiledGroup& of = reads ? *group.for_reads : group;
-    const auto& own = of.members[static_cast<std::size_t>(at - members.begin())];
-    if (own.has_data != kNone<SignalId>) member.conditions.push_back(own.has_data);
-    if (member.lacks == kNone<CellId>) member.lacks = own.lacks;  // it was away for all of them
+    const CompiledGroup& source = for_reads ? *group.read_group : group;
+    const auto& shard_member = source.members[static_cast<std::size_t>(position - members.begin())];
+    if (shard_member.has_data != kNone<SignalId>)
+      member.conditions.push_back(shard_member.has_data);
+    // an outage affects all its shards
+    if (member.missing_writes == kNone<CellId>) member.missing_writes = shard_member.missing_writes;
   }
   return member;
 }
 
-void join(CompiledGroup& together, const Topology& topology, std::size_t first, bool reads,
-          const System& system) {
+void fill_merged_group(CompiledGroup& merged, const Topology& topology, std::size_t first,
+                       bool for_reads, const System& system) {
   const TopologyGroup::Shard& shard = *topology.groups[first].shard;
-  const MixedKeys& keys = *shard.mixed;
+  const ShardKeyPlacement& keys = *shard.key_placement;
   const CompiledGroup& group = system.groups[first];
-  const CompiledGroup& of = reads ? *group.for_reads : group;
-  together.name = shard.name + (reads ? "/reads" : "");
-  for (const Ref ref : keys.members) {
-    together.members.push_back(joined_member(ref, shard, first, topology, reads, system));
+  const CompiledGroup& source = for_reads ? *group.read_group : group;
+  merged.name = shard.group_name + (for_reads ? "/reads" : "");
+  for (const EntityRef ref : keys.members) {
+    merged.members.push_back(merged_member(ref, shard, first, topology, for_reads, system));
   }
-  together.networked = group.networked;
-  together.answers = of.answers;
-  together.mixed.copies = static_cast<int>(keys.copies);
-  together.mixed.quorum = of.answers;
-  together.mixed.in_racks.assign(keys.racks, 0);
-  for (const std::size_t rack : keys.rack) {
-    together.mixed.rack.push_back(static_cast<int>(rack));
-    ++together.mixed.in_racks[rack];
+  merged.has_network = group.has_network;
+  merged.required_acks = source.required_acks;
+  merged.key_placement.replicas = static_cast<int>(keys.replication_factor);
+  merged.key_placement.quorum = source.required_acks;
+  merged.key_placement.rack_sizes.assign(keys.rack_count, 0);
+  for (const std::size_t rack : keys.rack_of_member) {
+    merged.key_placement.rack_of_member.push_back(static_cast<int>(rack));
+    ++merged.key_placement.rack_sizes[rack];
   }
-  together.conditions = of.conditions;
-  together.needs = of.needs;
-  together.calls = of.calls;
-  together.depends = of.depends;
-  together.depends_on_groups = of.depends_on_groups;
-  for (std::size_t s = first; s < first + shard.of; ++s) {  // for what they wait
-    together.depends_on_groups.push_back(&system.groups[s]);
+  merged.conditions = source.conditions;
+  merged.must_reach = source.must_reach;
+  merged.calls = source.calls;
+  merged.depends_on = source.depends_on;
+  merged.depends_on_groups = source.depends_on_groups;
+  // to attribute downtime to their waits
+  for (std::size_t s = first; s < first + shard.shard_count; ++s) {
+    merged.depends_on_groups.push_back(&system.groups[s]);
   }
 }
 
 }  // namespace
 
-CompiledGroup& join_shards(const Topology& topology, std::size_t first, System& system) {
-  std::unique_ptr<CompiledGroup>& together = system.groups[first].together;
-  if (together) return *together;
-  together = std::make_unique<CompiledGroup>();
-  join(*together, topology, first, false, system);
-  together->for_reads = std::make_unique<CompiledGroup>();
-  join(*together->for_reads, topology, first, true, system);
-  return *together;
+CompiledGroup& merge_shards(const Topology& topology, std::size_t first, System& system) {
+  std::unique_ptr<CompiledGroup>& merged = system.groups[first].merged_shards;
+  if (merged) return *merged;
+  merged = std::make_unique<CompiledGroup>();
+  fill_merged_group(*merged, topology, first, false, system);
+  merged->read_group = std::make_unique<CompiledGroup>();
+  fill_merged_group(*merged->read_group, topology, first, true, system);
+  return *merged;
 }
 
-SignalId has_all_keys(const CompiledGroup& group, ModelBuilder& model) {
-  const MixedCopies& mixed = group.mixed;
-  const int racks = static_cast<int>(mixed.in_racks.size());
-  const int may_miss = mixed.copies - mixed.quorum;
-  std::vector<std::vector<SignalId>> members(mixed.in_racks.size());
+SignalId all_keys_available(const CompiledGroup& group, ModelBuilder& model) {
+  const ReplicaPlacement& mixed = group.key_placement;
+  const int racks = static_cast<int>(mixed.rack_sizes.size());
+  const int max_down = mixed.replicas - mixed.quorum;
+  std::vector<std::vector<SignalId>> members_by_rack(mixed.rack_sizes.size());
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
-    std::vector<SignalId> serves{member.usable};
-    serves.insert(serves.end(), member.conditions.begin(), member.conditions.end());
-    members[static_cast<std::size_t>(mixed.rack[m])].push_back(
-        model.all_of(fmt::format("{}/{}", group.name, member.name()), serves));
+    std::vector<SignalId> serving{member.usable};
+    serving.insert(serving.end(), member.conditions.begin(), member.conditions.end());
+    members_by_rack[static_cast<std::size_t>(mixed.rack_of_member[m])].push_back(
+        model.all_of(fmt::format("{}/{}", group.name, member.name()), serving));
   }
-  std::vector<SignalId> all = group.conditions;
-  if (racks < mixed.copies) {  // a key has several copies in some rack: any members
-    std::vector<SignalId> any;
-    for (const auto& rack : members) any.insert(any.end(), rack.begin(), rack.end());
-    all.push_back(model.gate(group.name + "/enough", static_cast<int>(any.size()) - may_miss, any));
+  std::vector<SignalId> required = group.conditions;
+  if (racks < mixed.replicas) {  // replicas share racks, so count members instead of racks
+    std::vector<SignalId> all_members;
+    for (const auto& rack : members_by_rack)
+      all_members.insert(all_members.end(), rack.begin(), rack.end());
+    required.push_back(model.add_gate(
+        group.name + "/enough", static_cast<int>(all_members.size()) - max_down, all_members));
   } else {
-    std::vector<SignalId> whole;
-    for (std::size_t r = 0; r < members.size(); ++r) {
-      whole.push_back(model.gate(fmt::format("{}/rack {}", group.name, r + 1),
-                                 static_cast<int>(members[r].size()), members[r]));
+    std::vector<SignalId> intact_racks;
+    for (std::size_t r = 0; r < members_by_rack.size(); ++r) {
+      intact_racks.push_back(model.add_gate(fmt::format("{}/rack {}", group.name, r + 1),
+                                            static_cast<int>(members_by_rack[r].size()),
+                                            members_by_rack[r]));
     }
-    all.push_back(model.gate(group.name + "/enough", racks - may_miss, whole));
+    required.push_back(model.add_gate(group.name + "/enough", racks - max_down, intact_racks));
   }
-  return model.all_of(group.name, all);
+  return model.all_of(group.name, required);
 }
 
 }  // namespace nines

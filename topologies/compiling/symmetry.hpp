@@ -1,4 +1,4 @@
-// Components that may change places: what a chain need not tell apart.
+// Finds interchangeable components, so that the Markov solver can lump symmetric states.
 #pragma once
 
 #include <vector>
@@ -9,14 +9,14 @@
 
 namespace nines {
 
-/// Sets of components, each with the links that end at it, of which any two may be exchanged: an
-/// automorphism of the topology as a coloured graph. Alike are kind and settings (laws, capacities,
-/// crews, priorities), domains and needs; they are members of the same groups, which do not go by
-/// the order of their members; and their links go to the same places.
+/// Returns sets of components in which any two, with their links, can be swapped: an automorphism
+/// of the topology as a coloured graph. They have equal kind, settings, domains and dependencies,
+/// belong to the same groups (which must ignore member order), and link to the same neighbours.
 ///
-/// What of the model is theirs is known by their names in the names of cells, timers and fluids. A
-/// set whose parts do not correspond one to one is left out, and so is one that holds sessions with
-/// lengths: their levels are not parts of a state.
-std::vector<Interchangeable> interchangeable(const Topology& topology, const System& system);
+/// Cells, timers and fluids belong to the component whose name appears in theirs. A set is omitted
+/// if these do not correspond one to one, or if a component owns a fluid (such as sessions with a
+/// length), because fluid levels are not part of a Markov state.
+std::vector<InterchangeableSet> find_interchangeable(const Topology& topology,
+                                                     const System& system);
 
 }  // namespace nines

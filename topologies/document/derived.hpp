@@ -1,16 +1,16 @@
-// What follows from a whole topology, as keys of its document: nothing is then left to patterns,
-// sets and the place of a component in its range.
+// Derived keys: writes facts of a whole topology back as explicit keys, so that nothing depends on
+// name patterns, sets or a component's position in its range.
 #pragma once
 
 #include "topologies/document/topology.hpp"
 
 namespace nines {
 
-/// The sections that have any maps, each map with its derived keys.
-std::vector<ResolvedSection> with_derived(const Topology& topology);
+/// Returns the non-empty sections of the document, with the derived keys of each map filled in.
+std::vector<ResolvedSection> sections_with_derived_keys(const Topology& topology);
 
-/// Those ranges of doubt that the sections have, in the order in which they are written.
-std::vector<Doubt> doubts_in(const std::vector<ResolvedSection>& sections,
-                             const std::vector<Doubt>& doubts);
+/// Returns the `input_ranges` that occur in `sections`, in the order of the written document.
+std::vector<InputRange> ranges_in_document_order(const std::vector<ResolvedSection>& sections,
+                                                 const std::vector<InputRange>& input_ranges);
 
 }  // namespace nines

@@ -1,22 +1,22 @@
-// The declarations of the document itself: its sections and their keys.
+// Declares the sections of a topology document and their keys.
 #pragma once
 
 #include "models/components/kind.hpp"
 
 namespace nines {
 
-/// Where components of a kind stand in the document: `components`, `links` or `domains`.
-std::string section_of(const Kind& kind);
-/// "link", "domain", "stream"; of all other kinds, and of none, "component".
-std::string noun_of(const Kind* kind);
-/// The top level. Its parameters `types` and `components` are tables of `component_record`.
-const Record& document_record();
-/// What any component may have: the keys of all kinds, and `kind` and `type`.
-const Record& component_record();
-/// What a type may have: the keys of all kinds, and `like`.
-const Record& type_record();
-const Record& service_record();
-/// What any group may have: the keys of all policies.
-const Record& group_record();
+/// Returns the section for this kind: `components`, `links`, `domains` or `streams`.
+std::string section_for_kind(const ComponentKind& kind);
+/// Returns "link", "domain" or "stream" for those kinds, and "component" for any other or null.
+std::string noun_for_kind(const ComponentKind* kind);
+/// Returns the schema of the document's top level, which contains all other schemas.
+const MapSchema& document_schema();
+/// Returns the keys that an entry of `components` may have, whatever its kind.
+const MapSchema& component_schema();
+/// Returns the keys that an entry of `types` may have: those of all kinds, `like` and `part`.
+const MapSchema& type_schema();
+const MapSchema& service_schema();
+/// Returns the keys that a group may have, whatever its policy.
+const MapSchema& group_schema();
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Inputs: the figures that a file gives, each with its source.
+// Finds the input values of a document (times, rates, prices) and the source cited for each.
 #pragma once
 
 #include <string>
@@ -9,36 +9,37 @@
 
 namespace nines {
 
-/// The key that every map may have: a text for all figures in and below the map, or a map from its
-/// keys to such texts.
+/// The key for citations, allowed in every map. Its value is either one text for all values in and
+/// below the map, or a map from sibling keys to texts.
 inline constexpr const char* kSourceKey = "source";
 
-/// One duration, rate, share, price or distribution as it is written, however many components have
-/// it. Counts, objectives and scripted faults are decisions, and no inputs.
-struct Input {
-  Place place;
+/// A duration, rate, fraction, price or distribution, counted once however many components share
+/// it. Counts, objectives and scripted faults are design decisions, not inputs.
+struct InputValue {
+  SourceSpan span;
   const Parameter* parameter = nullptr;
-  std::string path;    ///< "types.server.failures.disk.mttf"; of a part it begins with "parts"
-  std::string text;    ///< "6y (3y..12y)"
-  std::string source;  ///< empty: the file names none
+  std::string path;      ///< e.g. "types.server.failures.disk.mttf"; "parts.…" in the catalogue
+  std::string text;      ///< as written, e.g. "6y (3y..12y)"
+  std::string citation;  ///< empty if no `source` applies
 
-  /// Whether the source is this word, or begins with the word and a colon.
-  bool is_called(const std::string& word) const {
-    return source == word || source.starts_with(word + ":");
+  /// Returns true if the citation is `tag`, or starts with `tag` and a colon.
+  bool has_source_tag(const std::string& tag) const {
+    return citation == tag || citation.starts_with(tag + ":");
   }
-  bool is_round() const { return is_called("round") || is_called("guess"); }
-  bool is_published() const { return !source.empty() && !is_round(); }
-  /// For people: "server disk mttf".
-  std::string name() const;
+  bool is_guess() const { return has_source_tag("round") || has_source_tag("guess"); }
+  bool has_real_source() const { return !citation.empty() && !is_guess(); }
+  /// Returns a short form of `path`, e.g. "server disk mttf".
+  std::string display_name() const;
 };
 
-/// The inputs below a map with the keys of `record`, in the order of the text. `idle` is warned of
-/// each key that a source is given for and the map does not have.
-std::vector<Input> inputs_in(const Node& map, const Record& record, const std::string& path,
-                             Diagnostics& idle);
+/// Returns the inputs in and below `map`, in text order. Adds to `warnings` if a `source` map cites
+/// a key that is not next to it.
+std::vector<InputValue> collect_inputs(const YamlValue& map, const MapSchema& schema,
+                                       const std::string& path, Diagnostics& warnings);
 
-/// Adds `source` to the maps of a document that is written out. `usual` stands at its top, for all
-/// inputs that have no other.
-void write_sources(Node& root, const std::vector<Input>& inputs, const std::string& usual);
+/// Adds `source` keys to an expanded document. `default_source` goes at the top level, and each
+/// input with a different citation gets its own.
+void add_source_keys(YamlValue& root, const std::vector<InputValue>& inputs,
+                     const std::string& default_source);
 
 }  // namespace nines

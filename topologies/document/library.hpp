@@ -1,4 +1,4 @@
-// Folders of files that come with nines, each known by its name without ending.
+// Locates the YAML files that ship with nines. Each is known by its file name without extension.
 #pragma once
 
 #include <filesystem>
@@ -7,21 +7,20 @@
 
 namespace nines {
 
-/// The folder `folder` of the installed data or of the source tree, unless the environment variable
-/// `variable` names another one.
-std::filesystem::path folder_of(const char* variable, const char* folder);
-/// The names of the YAML files of a folder, sorted; none if there is no such folder.
-std::vector<std::string> names_in(const std::filesystem::path& folder);
-/// The path of the one called so; empty if there is none.
-std::string path_in(const std::filesystem::path& folder, const std::string& name);
+/// Returns the path of `folder` in the installed data or the source tree. If the environment
+/// variable `env_variable` is set, returns its value instead.
+std::filesystem::path find_data_folder(const char* env_variable, const char* folder);
+/// Returns the sorted names of the YAML files in `folder`; empty if the folder does not exist.
+std::vector<std::string> list_yaml_names(const std::filesystem::path& folder);
+/// Returns the path of `name`.yaml in `folder`, or "" if there is no such file.
+std::string find_yaml_file(const std::filesystem::path& folder, const std::string& name);
 
-/// Where the topologies that come with nines are: their names, and the path of one; empty if none
-/// is called so.
+/// Returns the names of the bundled topologies. `library_path` returns "" for any other name.
 std::vector<std::string> library_names();
 std::string library_path(const std::string& name);
 
-/// The path of a topology that is given by path or by a name of the library. Throws
-/// std::runtime_error, with the nearest name, if it can only be a name and there is none.
-std::string topology_path(const std::string& path_or_name);
+/// Returns the path of a topology given as a path or as a library name. Throws std::runtime_error,
+/// with the closest name, for a bare name that is neither a file nor in the library.
+std::string resolve_topology_path(const std::string& path_or_name);
 
 }  // namespace nines

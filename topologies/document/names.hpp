@@ -1,4 +1,4 @@
-// Names of components: ranges that stand for many, and patterns that match some.
+// Expands name ranges such as web-[1..4], and matches name patterns such as web-*.
 #pragma once
 
 #include <string>
@@ -7,11 +7,11 @@
 
 namespace nines {
 
-/// All names that a key such as web-[1..4] stands for; empty, with the problem told, if it is
-/// malformed or stands for too many.
-std::vector<std::string> expanded(const std::string& text, std::string& problem);
+/// Returns the names that a range such as web-[1..4] stands for, or `text` itself if it has no
+/// range. Returns an empty list and sets `error` if the range is malformed or too large.
+std::vector<std::string> expand_name_range(const std::string& text, std::string& error);
 
-/// Whether a name fits a pattern in which `*` stands for anything.
-bool matches(std::string_view pattern, std::string_view name);
+/// Returns true if `name` matches `pattern`, in which `*` matches any text.
+bool matches_pattern(std::string_view pattern, std::string_view name);
 
 }  // namespace nines

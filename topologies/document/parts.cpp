@@ -10,32 +10,32 @@
 namespace nines {
 namespace {
 
-std::vector<CataloguePart> read_parts() {
-  Diagnostics wrong;
-  Node root = read_document(Source("parts.yaml", kPartsYaml), wrong);
-  root.shift(kCatalogueBegins);
-  std::vector<CataloguePart> parts;
+std::vector<CatalogueEntry> parse_catalogue() {
+  Diagnostics errors;
+  YamlValue root = parse_yaml(SourceText("parts.yaml", kPartsYaml), errors);
+  root.shift_spans(kCatalogueOffset);
+  std::vector<CatalogueEntry> parts;
   for (auto& [name, keys] : root.entries) {
-    CataloguePart& part =
-        parts.emplace_back(CataloguePart{name.text, keys.find("about")->text, {}, {}});
+    CatalogueEntry& part =
+        parts.emplace_back(CatalogueEntry{name.text, keys.find("about")->text, {}, {}});
     std::erase_if(keys.entries, [](const MapEntry& entry) { return entry.key.text == "about"; });
-    part.inputs = inputs_in(keys, type_record(), "parts." + name.text, wrong);
-    part.keys = std::move(keys);
+    part.inputs = collect_inputs(keys, type_schema(), "parts." + name.text, errors);
+    part.definition = std::move(keys);
   }
-  CHECK(wrong.empty(), "parts.yaml: {}", wrong.sorted().front().message);
+  CHECK(errors.empty(), "parts.yaml: {}", errors.sorted().front().message);
   return parts;
 }
 
 }  // namespace
 
-const std::vector<CataloguePart>& catalogue_parts() {
-  static const std::vector<CataloguePart> parts = read_parts();
+const std::vector<CatalogueEntry>& catalogue_entries() {
+  static const std::vector<CatalogueEntry> parts = parse_catalogue();
   return parts;
 }
 
-const CataloguePart* find_part(const std::string& name) {
-  const auto at = std::ranges::find(catalogue_parts(), name, &CataloguePart::name);
-  return at == catalogue_parts().end() ? nullptr : &*at;
+const CatalogueEntry* find_catalogue_entry(const std::string& name) {
+  const auto it = std::ranges::find(catalogue_entries(), name, &CatalogueEntry::name);
+  return it == catalogue_entries().end() ? nullptr : &*it;
 }
 
 }  // namespace nines

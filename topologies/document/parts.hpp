@@ -1,4 +1,4 @@
-// The catalogue of parts that comes with nines: topologies/parts.yaml, compiled into the program.
+// The built-in catalogue of parts: topologies/parts.yaml, compiled into the program.
 #pragma once
 
 #include <string>
@@ -8,19 +8,19 @@
 
 namespace nines {
 
-struct CataloguePart {
+struct CatalogueEntry {
   std::string name;
-  std::string about;
-  Node keys;  ///< as those of a type
-  std::vector<Input> inputs;
+  std::string description;
+  YamlValue definition;  ///< a map with the same keys as an entry of `types`
+  std::vector<InputValue> inputs;
 };
 
-const std::vector<CataloguePart>& catalogue_parts();
-/// Null: no part is called so.
-const CataloguePart* find_part(const std::string& name);
+const std::vector<CatalogueEntry>& catalogue_entries();
+/// Returns null if the catalogue has no entry called `name`.
+const CatalogueEntry* find_catalogue_entry(const std::string& name);
 
-/// The values of parts have places of their own, beyond those of any document.
-inline constexpr std::uint32_t kCatalogueBegins = 0x80000000U;
-inline bool is_in_catalogue(Place place) { return place.begin >= kCatalogueBegins; }
+/// Source offsets in the catalogue start here, so that they cannot collide with a document's.
+inline constexpr std::uint32_t kCatalogueOffset = 0x80000000U;
+inline bool is_in_catalogue(SourceSpan span) { return span.begin >= kCatalogueOffset; }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// The reference page of the language, in Markdown: every key is described once.
+// Generates the language's reference page in Markdown, with each key described once.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -12,152 +12,158 @@
 namespace nines {
 namespace {
 
-/// A key of any depth, "failures.*.mttf", with the kinds or policies that take it.
-struct Row {
+/// A table row for one key, e.g. "failures.*.mttf", with the kinds or policies that accept it.
+struct KeyRow {
   std::string path;
-  std::string text;
-  std::vector<std::size_t> owners;
+  std::string cells;
+  std::vector<std::size_t> variants;
 
-  std::string key() const { return path.substr(0, path.find_first_of(".[")); }
+  std::string top_level_key() const { return path.substr(0, path.find_first_of(".[")); }
 };
 
-std::string older_forms(const Record& record, const Parameter& of) {
+std::string format_aliases(const MapSchema& schema, const Parameter& parameter) {
   std::string keys;
-  for (const Parameter& p : record.parameters) {
-    if (p.today == of.key)
+  for (const Parameter& p : schema.parameters) {
+    if (p.replaced_by == parameter.key)
       keys += fmt::format("{}`{}`", keys.empty() ? " Also accepted: " : ", ", p.key);
   }
   return keys.empty() ? keys : keys + ".";
 }
 
-/// Adds the keys of a record. A row that another owner has with the same text is the same row.
-void add_rows(std::vector<Row>& rows, const Record& record, std::size_t owner,
+/// Adds a row for each key of `schema`. Variants that describe a key identically share its row.
+void add_rows(std::vector<KeyRow>& rows, const MapSchema& schema, std::size_t variant,
               const std::string& path, int depth) {
-  for (const Parameter& p : record.parameters) {
-    if (!p.later.empty() || !p.today.empty()) continue;
-    const std::string here = path.empty() ? p.key : path + "." + p.key;
+  for (const Parameter& p : schema.parameters) {
+    if (!p.missing_feature.empty() || !p.replaced_by.empty()) continue;
+    const std::string key_path = path.empty() ? p.key : path + "." + p.key;
     const std::string text = fmt::format(
-        "{} | {} | {}", expected_of(p),
-        p.required               ? "required"
+        "{} | {} | {}", describe_expected(p),
+        p.is_required            ? "required"
         : p.default_text.empty() ? ""
                                  : fmt::format("`{}`: {}", p.default_text, p.default_source),
-        p.help + older_forms(record, p));
-    const auto same = std::ranges::find_if(
-        rows, [&](const Row& row) { return row.path == here && row.text == text; });
-    if (same != rows.end()) {
-      same->owners.push_back(owner);
+        p.help + format_aliases(schema, p));
+    const auto duplicate = std::ranges::find_if(
+        rows, [&](const KeyRow& row) { return row.path == key_path && row.cells == text; });
+    if (duplicate != rows.end()) {
+      duplicate->variants.push_back(variant);
     } else {
-      // Behind the last row of the same map, so that a map stays in one piece.
+      // Insert after the last row of the same map, to keep the map's keys together.
       const std::string map = path.substr(0, path.find_last_not_of(".*[]") + 1);
-      const auto last = std::find_if(rows.rbegin(), rows.rend(), [&](const Row& row) {
+      const auto last = std::find_if(rows.rbegin(), rows.rend(), [&](const KeyRow& row) {
         return !path.empty() && (row.path == map || row.path.starts_with(path + "."));
       });
-      const auto at = last == rows.rend() ? rows.end() : last.base();
-      rows.insert(at, {here, text, {owner}});
+      const auto position = last == rows.rend() ? rows.end() : last.base();
+      rows.insert(position, {key_path, text, {variant}});
     }
-    const bool nested = p.type == Type::record || p.type == Type::choice;
-    const std::string inner = p.type == Type::list    ? here + "[]"
-                              : p.type == Type::table ? here + ".*"
-                                                      : here;
-    if (depth > 0 && (nested || p.type == Type::list || p.type == Type::table)) {
-      add_rows(rows, *p.record, owner, inner, depth - 1);
+    const bool is_nested = p.type == ValueType::map || p.type == ValueType::choice;
+    const std::string child_path = p.type == ValueType::list    ? key_path + "[]"
+                                   : p.type == ValueType::table ? key_path + ".*"
+                                                                : key_path;
+    if (depth > 0 && (is_nested || p.type == ValueType::list || p.type == ValueType::table)) {
+      add_rows(rows, *p.schema, variant, child_path, depth - 1);
     }
   }
 }
 
-std::string table_head() {
+std::string table_header() {
   return "\n| key | value | default and its source | meaning |\n|---|---|---|---|\n";
 }
 
-void section(std::string& out, const std::string& title, const Record& record) {
-  std::vector<Row> rows;
-  add_rows(rows, record, 0, "", 2);
-  out += fmt::format("\n## {}\n\n{}\n{}", title, record.help, table_head());
-  for (const Row& row : rows) out += fmt::format("| `{}` | {} |\n", row.path, row.text);
-  std::string later;
-  for (const Parameter& p : record.parameters) {
-    if (p.later.empty()) continue;
-    later += fmt::format("{}`{}` ({})", later.empty() ? "" : ", ", p.key, p.later);
+void append_section(std::string& out, const std::string& title, const MapSchema& schema) {
+  std::vector<KeyRow> rows;
+  add_rows(rows, schema, 0, "", 2);
+  out += fmt::format("\n## {}\n\n{}\n{}", title, schema.help, table_header());
+  for (const KeyRow& row : rows) out += fmt::format("| `{}` | {} |\n", row.path, row.cells);
+  std::string unsupported;
+  for (const Parameter& p : schema.parameters) {
+    if (p.missing_feature.empty()) continue;
+    unsupported +=
+        fmt::format("{}`{}` ({})", unsupported.empty() ? "" : ", ", p.key, p.missing_feature);
   }
-  if (!later.empty()) out += fmt::format("\nNot supported yet, and refused: {}.\n", later);
+  if (!unsupported.empty())
+    out += fmt::format("\nNot supported yet, and refused: {}.\n", unsupported);
 }
 
-/// Several records that share keys: what each is, which takes which of the shared keys, and all
-/// keys, those of one record at the end.
-void shared_section(std::string& out, const std::string& word,
-                    const std::vector<const Record*>& owners) {
-  std::vector<Row> rows;
-  for (std::size_t i = 0; i < owners.size(); ++i) add_rows(rows, *owners[i], i, "", 2);
-  const auto owners_of_key = [&](const std::string& key) {
-    std::vector<std::size_t> all;
-    for (const Row& row : rows) {
-      if (row.path == key) all.insert(all.end(), row.owners.begin(), row.owners.end());
+/// Appends three tables for a set of kinds or policies: their descriptions, which of them accepts
+/// each shared key, and all keys, with the shared ones first.
+void append_variant_section(std::string& out, const std::string& tag_key,
+                            const std::vector<const MapSchema*>& variants) {
+  std::vector<KeyRow> rows;
+  for (std::size_t i = 0; i < variants.size(); ++i) add_rows(rows, *variants[i], i, "", 2);
+  const auto variants_with_key = [&](const std::string& key) {
+    std::vector<std::size_t> result;
+    for (const KeyRow& row : rows) {
+      if (row.path == key) result.insert(result.end(), row.variants.begin(), row.variants.end());
     }
-    std::ranges::sort(all);
-    return all;
+    std::ranges::sort(result);
+    return result;
   };
 
-  out += fmt::format("\n| {} | what it is |\n|---|---|\n", word);
-  for (const Record* owner : owners)
-    out += fmt::format("| `{}` | {} |\n", owner->name, owner->help);
+  out += fmt::format("\n| {} | what it is |\n|---|---|\n", tag_key);
+  for (const MapSchema* variant : variants)
+    out += fmt::format("| `{}` | {} |\n", variant->name, variant->help);
 
   out += "\n| key |";
-  for (const Record* owner : owners) out += fmt::format(" {} |", owner->name);
+  for (const MapSchema* variant : variants) out += fmt::format(" {} |", variant->name);
   out += "\n|---|" + [&] {
     std::string columns;
-    for (std::size_t i = 0; i < owners.size(); ++i) columns += ":-:|";
+    for (std::size_t i = 0; i < variants.size(); ++i) columns += ":-:|";
     return columns;
   }() + "\n";
-  std::vector<std::string> told;
-  for (const Row& row : rows) {
-    if (row.path != row.key() || std::ranges::count(told, row.path) > 0) continue;
-    told.push_back(row.path);
-    const std::vector<std::size_t> takes = owners_of_key(row.path);
-    if (takes.size() < 2) continue;
+  std::vector<std::string> listed_keys;
+  for (const KeyRow& row : rows) {
+    if (row.path != row.top_level_key() || std::ranges::count(listed_keys, row.path) > 0) continue;
+    listed_keys.push_back(row.path);
+    const std::vector<std::size_t> accepting = variants_with_key(row.path);
+    if (accepting.size() < 2) continue;
     out += fmt::format("| `{}` |", row.path);
-    for (std::size_t i = 0; i < owners.size(); ++i) {
-      out += std::ranges::binary_search(takes, i) ? " ● |" : " |";
+    for (std::size_t i = 0; i < variants.size(); ++i) {
+      out += std::ranges::binary_search(accepting, i) ? " ● |" : " |";
     }
     out += "\n";
   }
 
-  out += table_head();
-  std::ranges::stable_sort(rows, [](const Row& a, const Row& b) {
-    const auto rank = [](const Row& row) { return row.owners.size() > 1 ? 0 : 1 + row.owners[0]; };
+  out += table_header();
+  std::ranges::stable_sort(rows, [](const KeyRow& a, const KeyRow& b) {
+    const auto rank = [](const KeyRow& row) {
+      return row.variants.size() > 1 ? 0 : 1 + row.variants[0];
+    };
     return rank(a) < rank(b);
   });
-  for (const Row& row : rows) {
-    std::string only;  // where not all that have the key have it like this, or only one has it
-    if (row.owners.size() < 2 || row.owners != owners_of_key(row.key())) {
-      only = " (" + joined(row.owners, ", ", [&](std::size_t i) { return owners[i]->name; }) + ")";
+  for (const KeyRow& row : rows) {
+    std::string qualifier;  // names the variants if the row is specific to them
+    if (row.variants.size() < 2 || row.variants != variants_with_key(row.top_level_key())) {
+      qualifier =
+          " (" + join(row.variants, ", ", [&](std::size_t i) { return variants[i]->name; }) + ")";
     }
-    out += fmt::format("| `{}`{} | {} |\n", row.path, only, row.text);
+    out += fmt::format("| `{}`{} | {} |\n", row.path, qualifier, row.cells);
   }
 }
 
-/// Of kinds, or of policies.
+/// Returns the schema of each kind or policy in `variants`.
 template <class Declared>
-std::vector<const Record*> records_of(const std::vector<Declared>& all) {
-  std::vector<const Record*> records;
-  for (const Declared& each : all) records.push_back(&each.record);
-  return records;
+std::vector<const MapSchema*> schemas_of(const std::vector<Declared>& variants) {
+  std::vector<const MapSchema*> schemas;
+  for (const Declared& item : variants) schemas.push_back(&item.schema);
+  return schemas;
 }
 
-Record with_parameters(const std::string& help, std::vector<Parameter> parameters) {
-  return Record{"", help, std::move(parameters)};
+MapSchema make_schema(const std::string& help, std::vector<Parameter> parameters) {
+  return MapSchema{"", help, std::move(parameters)};
 }
 
-void add_units(std::string& out) {
+void append_units(std::string& out) {
   out += "\n## Units\n\n| quantity | units |\n|---|---|\n";
   for (const Dimension d : {Dimension::duration, Dimension::rate, Dimension::fraction,
                             Dimension::size, Dimension::throughput, Dimension::writes}) {
-    out +=
-        fmt::format("| {} | `{}` |\n", noun_of(d), joined(units_of(d), "`, `", &UnitRow::symbol));
+    out += fmt::format("| {} | `{}` |\n", describe_dimension(d),
+                       join(units_of(d), "`, `", &UnitDefinition::symbol));
   }
-  const std::string money = "`" + joined(currencies(), "`, `") + "`";
-  out += fmt::format("| {} | {}; one of them in a document |\n", noun_of(Dimension::money), money);
+  const std::string money = "`" + join(currencies(), "`, `") + "`";
+  out += fmt::format("| {} | {}; one of them in a document |\n",
+                     describe_dimension(Dimension::money), money);
   out += fmt::format("| {} | the same with `/month`, `/y`, `/h`, `/d` or `/min` |\n",
-                     noun_of(Dimension::money_rate));
+                     describe_dimension(Dimension::money_rate));
   out +=
       "\nA year (`y`) is 365 days, a `month` a twelfth of it. A range of doubt may follow any "
       "quantity, `90d (60d..150d)`: see [ranges of doubt](../guides/sources.md#ranges-of-doubt).\n";
@@ -165,7 +171,7 @@ void add_units(std::string& out) {
 
 }  // namespace
 
-std::string language_reference() {
+std::string make_language_reference() {
   std::string out =
       "# The language: every key\n\n"
       "`nines schema --reference` prints this page from the declarations that the reader checks\n"
@@ -174,11 +180,11 @@ std::string language_reference() {
       "An optional key whose value is `null` counts as left out. `<<: *web` takes the keys of\n"
       "the map with the anchor `&web`, where a map has none of its own.\n"
       "Every map with keys may have a `source`: see [sources](../guides/sources.md).\n";
-  std::vector<Parameter> document = document_record().parameters;
+  std::vector<Parameter> document = document_schema().parameters;
   for (Parameter& p : document) {
-    if (p.type == Type::table) p.record = std::make_shared<Record>();
+    if (p.type == ValueType::table) p.schema = std::make_shared<MapSchema>();
   }
-  section(out, "The document", with_parameters("The keys at the top of the file.", document));
+  append_section(out, "The document", make_schema("The keys at the top of the file.", document));
 
   out +=
       "\n## Components, links, domains and streams\n\n"
@@ -190,24 +196,24 @@ std::string language_reference() {
       "others. A type may have any key of a component but `kind`, and `like`, the name of a type\n"
       "that it extends. If only one kind takes a key, its name follows the key. A component or a\n"
       "type may name a `part` of the [catalogue](parts.md), whose keys lie below all others.\n";
-  shared_section(out, "kind", records_of(all_kinds()));
+  append_variant_section(out, "kind", schemas_of(all_kinds()));
 
   out +=
       "\n## Groups\n\n"
       "Each group has a `policy`. Its `members` are names, or patterns in which `*` stands for\n"
       "anything, like `web-*`. If the meaning of a key depends on the policy, the names of the "
       "policies follow the key.\n";
-  shared_section(out, "policy", records_of(all_policies()));
+  append_variant_section(out, "policy", schemas_of(all_policies()));
 
-  section(out, "Services", service_record());
-  section(out, "Crews", *find_parameter(document_record(), "crews")->record);
-  section(out, "Alerts", *find_parameter(document_record(), "alerts")->record);
-  section(out, "Planned work", *find_parameter(document_record(), "work")->record);
-  section(out, "Experiments", *find_parameter(document_record(), "experiments")->record);
-  add_units(out);
+  append_section(out, "Services", service_schema());
+  append_section(out, "Crews", *find_parameter(document_schema(), "crews")->schema);
+  append_section(out, "Alerts", *find_parameter(document_schema(), "alerts")->schema);
+  append_section(out, "Planned work", *find_parameter(document_schema(), "work")->schema);
+  append_section(out, "Experiments", *find_parameter(document_schema(), "experiments")->schema);
+  append_units(out);
   out += "\n## Distributions\n\n| write | meaning |\n|---|---|\n";
-  for (const LawForm& form : law_forms()) {
-    out += fmt::format("| `{}` | {} |\n", form.example, form.help);
+  for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+    out += fmt::format("| `{}` | {} |\n", syntax.example, syntax.help);
   }
   return out;
 }

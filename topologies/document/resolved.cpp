@@ -7,59 +7,60 @@
 
 namespace nines {
 
-std::map<std::string, const Setting*> ResolvedMap::all() const {
-  std::map<std::string, const Setting*> every;
-  for (const auto& [key, setting] : derived) every.emplace(key, &setting);
+std::map<std::string, const Setting*> ResolvedMap::effective_settings() const {
+  std::map<std::string, const Setting*> result;
+  for (const auto& [key, setting] : derived_settings) result.emplace(key, &setting);
   for (const auto& [key, setting] : settings->values) {
-    if (!is_merged(key)) every.emplace(key, &setting);
+    if (!is_inheritance_key(key)) result.emplace(key, &setting);
   }
-  return every;
+  return result;
 }
 
-const std::vector<ResolvedMap>& Resolved::maps(const std::string& section) const {
-  const auto at = std::ranges::find(sections, section, [](auto& s) { return s.declared->key; });
-  CHECK(at != sections.end(), "no section '{}'", section);
-  return at->maps;
+const std::vector<ResolvedMap>& ResolvedDocument::maps(const std::string& section) const {
+  const auto it = std::ranges::find(sections, section, [](auto& s) { return s.declaration->key; });
+  CHECK(it != sections.end(), "no section '{}'", section);
+  return it->maps;
 }
 
-std::vector<ResolvedMap>& Resolved::maps(const std::string& section) {
+std::vector<ResolvedMap>& ResolvedDocument::maps(const std::string& section) {
   return const_cast<std::vector<ResolvedMap>&>(std::as_const(*this).maps(section));
 }
 
-void Resolved::each(const std::function<void(const std::string&, const Setting&)>& visit) const {
+void ResolvedDocument::for_each_setting(
+    const std::function<void(const std::string&, const Setting&)>& visit) const {
   for (const ResolvedSection& section : sections) {
     for (const ResolvedMap& map : section.maps) {
-      if (map.number_in_range == 0) map.settings->each(visit);
+      if (map.index_in_range == 0) map.settings->for_each_key(visit);
     }
   }
 }
 
-std::vector<Input> Resolved::inputs_in_use() const {
-  std::unordered_set<std::uint32_t> places;
-  each([&](const std::string&, const Setting& setting) {
-    if (!setting.is_default) places.insert(setting.place.begin);
+std::vector<InputValue> ResolvedDocument::inputs_in_use() const {
+  std::unordered_set<std::uint32_t> offsets;
+  for_each_setting([&](const std::string&, const Setting& setting) {
+    if (!setting.is_default) offsets.insert(setting.span.begin);
   });
-  std::vector<Input> used;
-  for (const Input& input : inputs) {
-    if (places.erase(input.place.begin) > 0) used.push_back(input);
+  std::vector<InputValue> used;
+  for (const InputValue& input : inputs) {
+    if (offsets.erase(input.span.begin) > 0) used.push_back(input);
   }
   return used;
 }
 
-KeysInOrder in_order(const std::map<std::string, const Setting*>& keys) {
-  KeysInOrder order(keys.begin(), keys.end());
-  // What it is first, though its type may have come before.
-  std::ranges::stable_sort(order, [](const auto& a, const auto& b) {
-    return std::pair(a.first != "kind", a.second->key_place.begin) <
-           std::pair(b.first != "kind", b.second->key_place.begin);
+OrderedSettings in_document_order(const std::map<std::string, const Setting*>& keys) {
+  OrderedSettings ordered(keys.begin(), keys.end());
+  // `kind` goes first, even if keys inherited from a type appear earlier in the text.
+  std::ranges::stable_sort(ordered, [](const auto& a, const auto& b) {
+    return std::pair(a.first != "kind", a.second->key_span.begin) <
+           std::pair(b.first != "kind", b.second->key_span.begin);
   });
-  return order;
+  return ordered;
 }
 
-KeysInOrder in_order(const Settings& settings) {
+OrderedSettings in_document_order(const Settings& settings) {
   std::map<std::string, const Setting*> keys;
   for (const auto& [key, setting] : settings.values) keys.emplace(key, &setting);
-  return in_order(keys);
+  return in_document_order(keys);
 }
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Resolved: a document in which nothing is left to types and ranges. What is made from a topology
-// walks its sections, so that nothing can forget one: the writer, the hash, and changes.
+// ResolvedDocument: a document with its types merged in and its name ranges expanded. The writer,
+// the hash and trimming iterate over its sections generically, so they cannot miss a section.
 #pragma once
 
 #include <map>
@@ -14,51 +14,53 @@
 
 namespace nines {
 
-/// Whether a key only names where other keys have come from.
-inline bool is_merged(const std::string& key) { return key == "type" || key == "part"; }
+/// Returns true for `type` and `part`, which only name where inherited keys come from.
+inline bool is_inheritance_key(const std::string& key) { return key == "type" || key == "part"; }
 
-/// One map of the document: an entry of a section, or a section that is a map by itself.
+/// One map of the document: an entry of a section, or a whole section such as `costs`.
 struct ResolvedMap {
-  NamedAt name;                              ///< empty: an item of a list, or the section itself
-  std::shared_ptr<const Settings> settings;  ///< with its type merged; a range shares them
-  const Kind* kind = nullptr;                ///< of a component
-  std::size_t number_in_range = 0;
-  /// Facts that follow from the whole topology, as keys: in place of those of `settings`, or new.
-  std::map<std::string, Setting> derived = {};
+  LocatedName name;                          ///< empty for a list item or a whole section
+  std::shared_ptr<const Settings> settings;  ///< includes inherited keys; shared within a range
+  const ComponentKind* kind = nullptr;       ///< null unless the map is a component
+  std::size_t index_in_range = 0;
+  /// Keys computed from the whole topology. They override or extend `settings`.
+  std::map<std::string, Setting> derived_settings = {};
 
-  /// All of its keys but those that are merged; defaults, too.
-  std::map<std::string, const Setting*> all() const;
+  /// Returns all keys, including derived ones and defaults, except `type` and `part`.
+  std::map<std::string, const Setting*> effective_settings() const;
 };
 
 struct ResolvedSection {
-  const Parameter* declared = nullptr;
+  const Parameter* declaration = nullptr;
   std::vector<ResolvedMap> maps = {};
 };
 
-struct Resolved {
-  std::vector<ResolvedSection> sections;  ///< all that can change a result, in the declared order
+struct ResolvedDocument {
+  std::vector<ResolvedSection> sections;  ///< sections that affect results, in declared order
   std::string title;
-  std::vector<Doubt> doubts;
-  std::vector<Input> inputs;  ///< all that are written, then those of its parts
-  std::string source;         ///< of the inputs that name no other
-  std::vector<Diagnostic> idle_sources;
-  std::map<std::uint32_t, Place>
-      parts;                    ///< where each part is named, by its place in the catalogue
-  std::vector<NamedAt> placed;  ///< names that `layout` has
-  std::vector<std::string> group_names;  ///< also of groups that are too wrong to have a map
-  bool lacks_components = false;         ///< some are too wrong to have a map
+  std::vector<InputRange> input_ranges;
+  /// The document's own inputs, then those of the catalogue entries that it uses.
+  std::vector<InputValue> inputs;
+  std::string default_source;  ///< citation for inputs that have no `source` of their own
+  std::vector<Diagnostic> unused_source_warnings;
+  /// Maps the offset of each catalogue entry in use to the `part` value that names it.
+  std::map<std::uint32_t, SourceSpan> catalogue_uses;
+  std::vector<LocatedName> layout_names;  ///< the names listed under `layout`
+  std::vector<std::string> group_names;   ///< includes invalid groups, which have no map
+  bool has_invalid_components = false;    ///< invalid components have no map
 
   const std::vector<ResolvedMap>& maps(const std::string& section) const;
   std::vector<ResolvedMap>& maps(const std::string& section);
-  /// Visits every key at every depth; those of a range once.
-  void each(const std::function<void(const std::string& key, const Setting&)>& visit) const;
-  /// The inputs that some map has: not those of a type that each component overrides.
-  std::vector<Input> inputs_in_use() const;
+  /// Calls `visit` for every key at every depth. Settings shared by a range are visited once.
+  void for_each_setting(
+      const std::function<void(const std::string& key, const Setting&)>& visit) const;
+  /// Returns the inputs that some map uses. Omits a type's value if all components override it.
+  std::vector<InputValue> inputs_in_use() const;
 };
 
-/// Keys in the order in which the document has them.
-using KeysInOrder = std::vector<std::pair<std::string, const Setting*>>;
-KeysInOrder in_order(const std::map<std::string, const Setting*>& keys);
-KeysInOrder in_order(const Settings& settings);
+/// Pairs of key and setting in document order, except that `kind` comes first.
+using OrderedSettings = std::vector<std::pair<std::string, const Setting*>>;
+OrderedSettings in_document_order(const std::map<std::string, const Setting*>& keys);
+OrderedSettings in_document_order(const Settings& settings);
 
 }  // namespace nines

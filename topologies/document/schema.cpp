@@ -12,115 +12,116 @@
 namespace nines {
 namespace {
 
-std::string quantity_pattern(Dimension dimension) {
-  const std::string units = joined(units_of(dimension), "|", &UnitRow::symbol);
+std::string quantity_regex(Dimension dimension) {
+  const std::string units = join(units_of(dimension), "|", &UnitDefinition::symbol);
   return fmt::format(
       "[+]?(0|[1-9][0-9]*|(0|[1-9][0-9]*)?\\.[0-9]+|(0|[1-9][0-9]*)\\.)"
       "([eE][-+]?[0-9]+)? *({})",
       units);
 }
 
-/// The same, with or without a range of doubt: 90d (60d..150d).
-std::string doubtful_pattern(Dimension dimension) {
-  return quantity_pattern(dimension) + "( *\\(.+\\.\\..+\\))?";
+/// Returns a regex for a quantity with an optional uncertainty range, e.g. "90d (60d..150d)".
+std::string ranged_quantity_regex(Dimension dimension) {
+  return quantity_regex(dimension) + "( *\\(.+\\.\\..+\\))?";
 }
 
-std::string law_pattern() {
+std::string distribution_regex() {
   std::string names;
-  for (const LawForm& form : law_forms()) {
-    if (form.name != "never") names += (names.empty() ? "" : "|") + std::string(form.name);
+  for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+    if (syntax.name != "never") names += (names.empty() ? "" : "|") + std::string(syntax.name);
   }
-  return fmt::format("^ *(never|{}|({})\\(.*\\)) *$", quantity_pattern(Dimension::duration), names);
+  return fmt::format("^ *(never|{}|({})\\(.*\\)) *$", quantity_regex(Dimension::duration), names);
 }
 
-Json schema_of(const Record& record);
+Json to_json_schema(const MapSchema& map_schema);
 
-Json removable(Json schema) { return {{"anyOf", {std::move(schema), {{"const", "none"}}}}}; }
+Json allow_none(Json schema) { return {{"anyOf", {std::move(schema), {{"const", "none"}}}}}; }
 
-Json one_or_list(const Json& one) {
-  return {{"anyOf", {one, {{"type", "array"}, {"minItems", 1}, {"items", one}}}}};
+Json item_or_list_schema(const Json& item) {
+  return {{"anyOf", {item, {{"type", "array"}, {"minItems", 1}, {"items", item}}}}};
 }
 
-/// Names, or a map from one of the words to names, or a list of both.
-Json schema_of_bundles(const Parameter& p) {
+/// Accepts a name, a one-key map such as {any: [a, b]}, or a list of these.
+Json tagged_names_schema(const Parameter& p) {
   const Json name = {{"type", "string"}};
-  Json one = {{"type", "object"},
-              {"minProperties", 1},
-              {"maxProperties", 1},
-              {"additionalProperties", false}};
-  for (const std::string& word : p.words) one["properties"][word] = one_or_list(name);
-  const Json item = {{"anyOf", {name, one}}};
-  return {{"anyOf", {name, one, {{"type", "array"}, {"minItems", 1}, {"items", item}}}}};
+  Json tagged = {{"type", "object"},
+                 {"minProperties", 1},
+                 {"maxProperties", 1},
+                 {"additionalProperties", false}};
+  for (const std::string& word : p.keywords) tagged["properties"][word] = item_or_list_schema(name);
+  const Json item = {{"anyOf", {name, tagged}}};
+  return {{"anyOf", {name, tagged, {{"type", "array"}, {"minItems", 1}, {"items", item}}}}};
 }
 
-/// A map, or the word alone of a choice that has defaults for all.
-Json schema_of_choice(const Parameter& p) {
+/// Accepts a map, or the bare name of a choice that has no required keys.
+Json choice_schema(const Parameter& p) {
   Json words = Json::array();
-  for (const Parameter& choice : p.record->parameters) {
-    const bool all_defaults = choice.record != nullptr &&
-                              std::ranges::none_of(choice.record->parameters, &Parameter::required);
+  for (const Parameter& choice : p.schema->parameters) {
+    const bool all_defaults =
+        choice.schema != nullptr &&
+        std::ranges::none_of(choice.schema->parameters, &Parameter::is_required);
     if (all_defaults) words.push_back(choice.key);
   }
-  return {{"anyOf", {{{"enum", words}}, schema_of(*p.record)}}};
+  return {{"anyOf", {{{"enum", words}}, to_json_schema(*p.schema)}}};
 }
 
-Json matching(const std::string& pattern) { return {{"type", "string"}, {"pattern", pattern}}; }
+Json regex_schema(const std::string& pattern) { return {{"type", "string"}, {"pattern", pattern}}; }
 
-Json schema_of_value(const Parameter& p) {
+Json value_schema(const Parameter& p) {
   const Json number = {{"type", "number"}};
-  Json bounded = {{"type", "number"}, {p.low_open ? "exclusiveMinimum" : "minimum", p.low}};
+  Json bounded = {{"type", "number"}, {p.min_exclusive ? "exclusiveMinimum" : "minimum", p.min}};
   switch (p.type) {
-    case Type::quantity:
-      return matching("^ *" + doubtful_pattern(p.dimension) + " *$");
-    case Type::mean:
-      return matching("^ *" + doubtful_pattern(Dimension::duration) + " *$");
-    case Type::law:
-      return matching(law_pattern());
-    case Type::count:
-      return {{"type", "integer"}, {"minimum", p.low}, {"maximum", p.high}};
-    case Type::how_many:
+    case ValueType::quantity:
+      return regex_schema("^ *" + ranged_quantity_regex(p.dimension) + " *$");
+    case ValueType::mean_time:
+      return regex_schema("^ *" + ranged_quantity_regex(Dimension::duration) + " *$");
+    case ValueType::distribution:
+      return regex_schema(distribution_regex());
+    case ValueType::count:
+      return {{"type", "integer"}, {"minimum", p.min}, {"maximum", p.max}};
+    case ValueType::how_many:
       return {{"type", Json::array({"integer", "string"})},
-              {"minimum", p.low_open ? 1 : 0},
+              {"minimum", p.min_exclusive ? 1 : 0},
               {"pattern", "^(all|[0-9]+|(up to )?[0-9.]+ *%)$"}};
-    case Type::number:
+    case ValueType::number:
       return bounded;
-    case Type::numbers:
+    case ValueType::numbers:
       return {{"type", "array"}, {"minItems", 1}, {"items", bounded}};
-    case Type::word:
-      return {{"enum", p.words}};
-    case Type::text:
+    case ValueType::keyword:
+      return {{"enum", p.keywords}};
+    case ValueType::text:
       return {{"type", Json::array({"string", "number", "boolean"})}};
-    case Type::names:
-      return p.single ? Json{{"type", "string"}} : one_or_list({{"type", "string"}});
-    case Type::truth:
+    case ValueType::names:
+      return p.is_single ? Json{{"type", "string"}} : item_or_list_schema({{"type", "string"}});
+    case ValueType::boolean:
       return {{"type", "boolean"}};
-    case Type::hours:
-      return matching("^([01][0-9]|2[0-3]):[0-5][0-9]-(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$");
-    case Type::days:
-      return matching("^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?$");
-    case Type::bundles:
-      return schema_of_bundles(p);
-    case Type::record:
-      return schema_of(*p.record);
-    case Type::choice:
-      return schema_of_choice(p);
-    case Type::list:
-      return {{"type", "array"}, {"items", schema_of(*p.record)}};
-    case Type::table:
+    case ValueType::hours:
+      return regex_schema("^([01][0-9]|2[0-3]):[0-5][0-9]-(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$");
+    case ValueType::days:
+      return regex_schema("^(mon|tue|wed|thu|fri|sat|sun)(-(mon|tue|wed|thu|fri|sat|sun))?$");
+    case ValueType::tagged_names:
+      return tagged_names_schema(p);
+    case ValueType::map:
+      return to_json_schema(*p.schema);
+    case ValueType::choice:
+      return choice_schema(p);
+    case ValueType::list:
+      return {{"type", "array"}, {"items", to_json_schema(*p.schema)}};
+    case ValueType::table:
       return {{"type", Json::array({"object", "null"})},
-              {"additionalProperties", schema_of(*p.record)}};
-    case Type::positions:
+              {"additionalProperties", to_json_schema(*p.schema)}};
+    case ValueType::positions:
       return {{"type", "object"},
               {"additionalProperties",
                {{"type", "array"}, {"minItems", 2}, {"maxItems", 2}, {"items", number}}}};
-    case Type::any:
+    case ValueType::any:
       break;
   }
   return Json::object();
 }
 
-Json schema_of(const Parameter& p) {
-  Json schema = schema_of_value(p);
+Json to_json_schema(const Parameter& p) {
+  Json schema = value_schema(p);
   if (!p.help.empty()) schema["description"] = p.help;
   if (!p.default_text.empty()) {
     schema["description"] =
@@ -129,59 +130,63 @@ Json schema_of(const Parameter& p) {
   return schema;
 }
 
-Json properties_of(const Record& record) {
+Json property_schemas(const MapSchema& map_schema) {
   Json properties = Json::object();
-  for (const Parameter& p : record.parameters) {
-    if (!p.later.empty()) continue;
-    properties[p.key] = schema_of(p);
-    if (!p.today.empty()) properties[p.key]["deprecated"] = true;
+  for (const Parameter& p : map_schema.parameters) {
+    if (!p.missing_feature.empty()) continue;
+    properties[p.key] = to_json_schema(p);
+    if (!p.replaced_by.empty()) properties[p.key]["deprecated"] = true;
   }
   properties[kSourceKey] = {{"type", Json::array({"string", "number", "object"})}};
   return properties;
 }
 
-Json required_of(const Record& record) {
+Json required_keys(const MapSchema& map_schema) {
   Json required = Json::array();
-  for (const Parameter& p : record.parameters) {
-    const auto is_older = [&](const Parameter& other) { return other.today == p.key; };
-    if (p.required && std::ranges::none_of(record.parameters, is_older)) required.push_back(p.key);
+  for (const Parameter& p : map_schema.parameters) {
+    const auto is_alias = [&](const Parameter& other) { return other.replaced_by == p.key; };
+    if (p.is_required && std::ranges::none_of(map_schema.parameters, is_alias))
+      required.push_back(p.key);
   }
   return required;
 }
 
-Json schema_of(const Record& record) {
+Json to_json_schema(const MapSchema& map_schema) {
   Json schema = {{"type", "object"},
-                 {"description", record.help},
-                 {"properties", properties_of(record)},
+                 {"description", map_schema.help},
+                 {"properties", property_schemas(map_schema)},
                  {"additionalProperties", false}};
-  if (const Json required = required_of(record); !required.empty()) schema["required"] = required;
-  for (const auto& set : record.exactly_one_of) {
+  if (const Json required = required_keys(map_schema); !required.empty())
+    schema["required"] = required;
+  for (const auto& alternatives : map_schema.exactly_one_of) {
     Json choices = Json::array();
-    for (const std::string& key : set) choices.push_back({{"required", {key}}});
+    for (const std::string& key : alternatives) choices.push_back({{"required", {key}}});
     schema["allOf"].push_back({{"oneOf", choices}});
   }
   return schema;
 }
 
-/// Components and types may leave keys to a type, and remove keys with `none`: at any depth no key
-/// is required and each may be none.
-Json relaxed(Json schema) {
+/// Makes every key optional and lets it be `none`, at every depth. Components and types may inherit
+/// keys from a type, and remove them with `none`.
+Json make_keys_optional(Json schema) {
   schema.erase("allOf");
   schema.erase("required");
   if (schema.contains("properties")) {
-    for (auto& [key, value] : schema["properties"].members()) value = removable(relaxed(value));
+    for (auto& [key, value] : schema["properties"].members())
+      value = allow_none(make_keys_optional(value));
   }
   if (schema.contains("additionalProperties") && schema["additionalProperties"].is_object()) {
-    schema["additionalProperties"] = removable(relaxed(schema["additionalProperties"]));
+    schema["additionalProperties"] = allow_none(make_keys_optional(schema["additionalProperties"]));
   }
   return schema;
 }
 
-/// One choice for each kind or policy, told apart by the word under `tag`.
-Json choice(const std::string& tag, const std::vector<std::pair<std::string, Json>>& choices,
-            const Json& fallback) {
+/// Returns a schema that selects one of `choices` by the value of the key `tag`, such as `kind`.
+Json tagged_union_schema(const std::string& tag,
+                         const std::vector<std::pair<std::string, Json>>& choices,
+                         const Json& tag_schema) {
   Json schema = {{"type", "object"}, {"required", {tag}}};
-  schema["properties"][tag] = fallback;
+  schema["properties"][tag] = tag_schema;
   for (const auto& [word, body] : choices) {
     schema["allOf"].push_back(
         {{"if", {{"properties", {{tag, {{"const", word}}}}}, {"required", {tag}}}},
@@ -192,43 +197,43 @@ Json choice(const std::string& tag, const std::vector<std::pair<std::string, Jso
 
 }  // namespace
 
-std::string json_schema_of(const Record& record, const std::string& title,
-                           const std::string& types) {
+std::string make_json_schema(const MapSchema& map_schema, const std::string& title,
+                             const std::string& types_key) {
   Json root = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
-  const Json document = schema_of(record);
+  const Json document = to_json_schema(map_schema);
   for (const auto& [key, value] : document.members()) root[key] = value;
-  Json& entries = root["properties"][types]["additionalProperties"];
-  entries = relaxed(entries);
+  Json& entries = root["properties"][types_key]["additionalProperties"];
+  entries = make_keys_optional(entries);
   return root.dump(2) + "\n";
 }
 
-std::string json_schema() {
+std::string topology_json_schema() {
   Json root = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
                {"title", "nines topology"}};
-  Json document = schema_of(document_record());
+  Json document = to_json_schema(document_schema());
   for (auto& [key, value] : document.members()) root[key] = value;
 
   Json parts = Json::array({"none"});
-  for (const CataloguePart& part : catalogue_parts()) parts.push_back(part.name);
+  for (const CatalogueEntry& part : catalogue_entries()) parts.push_back(part.name);
   std::vector<std::pair<std::string, Json>> kinds;
-  for (const Kind& kind : all_kinds()) {
-    Json body = relaxed(schema_of(kind.record));
+  for (const ComponentKind& kind : all_kinds()) {
+    Json body = make_keys_optional(to_json_schema(kind.schema));
     body["properties"]["kind"] = Json::object();
     body["properties"]["type"] = {{"type", "string"}};
     body["properties"]["part"] = {{"enum", parts}};
-    kinds.emplace_back(kind.record.name, body);
+    kinds.emplace_back(kind.schema.name, body);
   }
   Json& properties = root["properties"];
-  properties["components"]["additionalProperties"] =
-      choice("kind", kinds, schema_of(*find_parameter(component_record(), "kind")));
-  properties["types"]["additionalProperties"] = relaxed(schema_of(type_record()));
+  properties["components"]["additionalProperties"] = tagged_union_schema(
+      "kind", kinds, to_json_schema(*find_parameter(component_schema(), "kind")));
+  properties["types"]["additionalProperties"] = make_keys_optional(to_json_schema(type_schema()));
 
   std::vector<std::pair<std::string, Json>> policies;
   for (const Policy& policy : all_policies()) {
-    policies.emplace_back(policy.record.name, schema_of(policy.record));
+    policies.emplace_back(policy.schema.name, to_json_schema(policy.schema));
   }
-  properties["groups"]["additionalProperties"] =
-      choice("policy", policies, schema_of(*find_parameter(group_record(), "policy")));
+  properties["groups"]["additionalProperties"] = tagged_union_schema(
+      "policy", policies, to_json_schema(*find_parameter(group_schema(), "policy")));
   for (const char* key : {"components", "groups", "services"}) {
     properties[key]["type"] = "object";
   }

@@ -1,4 +1,4 @@
-// The JSON Schema and the reference page of the language, both made from the declarations.
+// Generates the JSON Schema and the reference page of the language from the key declarations.
 #pragma once
 
 #include <string>
@@ -7,15 +7,15 @@
 
 namespace nines {
 
-/// JSON Schema (draft 2020-12) of a topology, for editors: structure, keys, units and words.
-std::string json_schema();
+/// Returns the JSON Schema (draft 2020-12) of a topology, for validation and completion in editors.
+std::string topology_json_schema();
 
-/// The same of any other document of ours, by its declaration. `types`: the key of a table whose
-/// entries may be like types, and leave keys to them.
-std::string json_schema_of(const Record& record, const std::string& title,
-                           const std::string& types);
+/// Returns the JSON Schema of another kind of document, such as a study. Entries of the table
+/// `types_key` may inherit their keys, so none of those keys is required.
+std::string make_json_schema(const MapSchema& map_schema, const std::string& title,
+                             const std::string& types_key);
 
-/// The reference manual's page of all keys, in Markdown.
-std::string language_reference();
+/// Returns the manual's reference page of all keys, in Markdown.
+std::string make_language_reference();
 
 }  // namespace nines

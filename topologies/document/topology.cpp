@@ -7,48 +7,49 @@
 
 namespace nines {
 
-std::map<std::size_t, std::vector<const TopologyWork*>> Topology::worked_on() const {
-  std::map<std::size_t, std::vector<const TopologyWork*>> found;
-  for (const TopologyWork& each : work) {
-    for (const std::vector<std::size_t>& member : each.members) {
-      for (const std::size_t c : member) found[c].push_back(&each);
+std::map<std::size_t, std::vector<const PlannedWork*>> Topology::planned_work_by_component() const {
+  std::map<std::size_t, std::vector<const PlannedWork*>> by_component;
+  for (const PlannedWork& entry : planned_work) {
+    for (const std::vector<std::size_t>& member : entry.members) {
+      for (const std::size_t c : member) by_component[c].push_back(&entry);
     }
   }
-  return found;
+  return by_component;
 }
 
-std::string TopologyWork::subject() const {
-  return joined(settings.names("of"), ", ", &NamedAt::name);
+std::string PlannedWork::target_names() const {
+  return join(settings.names("of"), ", ", &LocatedName::name);
 }
 
-std::vector<std::size_t> Topology::leaves_of(Ref ref) const {
-  if (!ref.group) return {ref.index};
+std::vector<std::size_t> Topology::leaf_components(EntityRef ref) const {
+  if (!ref.is_group) return {ref.index};
   std::vector<std::size_t> leaves;
-  for (const Ref member : groups[ref.index].members) append(leaves, leaves_of(member));
+  for (const EntityRef member : groups[ref.index].members) append(leaves, leaf_components(member));
   return leaves;
 }
 
-std::map<std::size_t, Topology::Scaled> Topology::scaled() const {
-  std::map<std::size_t, Scaled> found;
+std::map<std::size_t, Topology::ScalingRole> Topology::autoscaled_components() const {
+  std::map<std::size_t, ScalingRole> roles;
   for (const TopologyGroup& group : groups) {
-    const bool hosts = group.settings.has("provisioning");
-    if (!hosts && !group.settings.has("scaling")) continue;
-    const double at_first =
-        hosts ? group.settings.record("provisioning").number_or("least", 1.0) : 0.0;
+    const bool is_provisioned = group.settings.has("provisioning");
+    if (!is_provisioned && !group.settings.has("scaling")) continue;
+    const double initial_count =
+        is_provisioned ? group.settings.map("provisioning").number_or("least", 1.0) : 0.0;
     for (std::size_t m = 0; m < group.members.size(); ++m) {
-      if (group.members[m].group) continue;
-      found[group.members[m].index] = {hosts, !hosts || static_cast<double>(m) < at_first};
+      if (group.members[m].is_group) continue;
+      roles[group.members[m].index] = {is_provisioned,
+                                       !is_provisioned || static_cast<double>(m) < initial_count};
     }
   }
-  return found;
+  return roles;
 }
 
 double Topology::offered_per_s(std::size_t group) const {
   double offered_per_s = 0.0;
   for (const TopologyService& service : services) {
-    for (const TopologyPath& path : service.paths) {
-      const bool cached = path.cache && path.cache->group == group;
-      if (!cached && contains(path.groups(), group)) offered_per_s += path.offered_per_s;
+    for (const RequestPath& path : service.paths) {
+      const bool is_cache = path.cache && path.cache->group == group;
+      if (!is_cache && contains(path.groups(), group)) offered_per_s += path.offered_per_s;
     }
   }
   return offered_per_s;
@@ -57,61 +58,61 @@ double Topology::offered_per_s(std::size_t group) const {
 std::map<std::size_t, std::vector<std::size_t>> Topology::members_by_domain() const {
   std::map<std::size_t, std::vector<std::size_t>> members;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    std::set<std::size_t> seen;
-    std::vector<std::size_t> open = components[c].domains;
-    while (!open.empty()) {
-      const std::size_t domain = open.back();
-      open.pop_back();
-      if (seen.insert(domain).second) append(open, components[domain].domains);
+    std::set<std::size_t> visited;
+    std::vector<std::size_t> pending = components[c].domains;
+    while (!pending.empty()) {
+      const std::size_t domain = pending.back();
+      pending.pop_back();
+      if (visited.insert(domain).second) append(pending, components[domain].domains);
     }
-    for (const std::size_t domain : seen) members[domain].push_back(c);
+    for (const std::size_t domain : visited) members[domain].push_back(c);
   }
   return members;
 }
 
-std::vector<std::size_t> TopologyPath::groups() const {
-  std::vector<std::size_t> all;
-  const auto add = [&](const std::vector<TopologyStep>& of) {
-    for (const TopologyStep& step : of) append(all, step.groups);
+std::vector<std::size_t> RequestPath::groups() const {
+  std::vector<std::size_t> result;
+  const auto add = [&](const std::vector<RequestStep>& path_steps) {
+    for (const RequestStep& step : path_steps) append(result, step.groups);
   };
   add(steps);
-  if (cache) all.push_back(cache->group);
-  if (queue) add(queue->behind);
-  return all;
+  if (cache) result.push_back(cache->group);
+  if (queue) add(queue->downstream_steps);
+  return result;
 }
 
 std::vector<std::size_t> TopologyService::groups() const {
-  std::vector<std::size_t> all;
-  for (const TopologyPath& path : paths) append(all, path.groups());
-  return all;
+  std::vector<std::size_t> result;
+  for (const RequestPath& path : paths) append(result, path.groups());
+  return result;
 }
 
-std::vector<std::size_t> TopologyGroup::components() const {
-  std::vector<std::size_t> all;
-  for (const Ref member : members) {
-    if (!member.group) all.push_back(member.index);
+std::vector<std::size_t> TopologyGroup::component_members() const {
+  std::vector<std::size_t> result;
+  for (const EntityRef member : members) {
+    if (!member.is_group) result.push_back(member.index);
   }
-  return all;
+  return result;
 }
 
-std::set<Ref> Topology::needed() const {
-  std::set<Ref> all;
-  const auto add = [&](const auto& parts) {
-    for (const auto& part : parts) {
-      for (const Clause& clause : part.needs) all.insert(clause.begin(), clause.end());
+std::set<EntityRef> Topology::dependency_targets() const {
+  std::set<EntityRef> targets;
+  const auto add = [&](const auto& entries) {
+    for (const auto& entry : entries) {
+      for (const AnyOfDependency& clause : entry.dependencies)
+        targets.insert(clause.begin(), clause.end());
     }
   };
   add(components), add(groups), add(services);
-  return all;
+  return targets;
 }
 
 bool TopologyService::has_workload() const {
-  return std::ranges::any_of(paths,
-                             [](const TopologyPath& path) { return path.offered_per_s > 0; });
+  return std::ranges::any_of(paths, [](const RequestPath& path) { return path.offered_per_s > 0; });
 }
 
 ServiceObjectives TopologyService::objectives() const {
-  return settings.has("objectives") ? ServiceObjectives::in(settings.record("objectives"))
+  return settings.has("objectives") ? ServiceObjectives::from_settings(settings.map("objectives"))
                                     : ServiceObjectives{};
 }
 
@@ -122,22 +123,22 @@ bool Topology::has_objectives() const {
 }
 
 bool TopologyService::has_sessions() const {
-  return settings.has("workload") && settings.record("workload").has("sessions");
+  return settings.has("workload") && settings.map("workload").has("sessions");
 }
 
-std::vector<std::size_t> Topology::session_holders(const TopologyService& service) const {
+std::vector<std::size_t> Topology::session_holding_groups(const TopologyService& service) const {
   std::vector<std::size_t> holders;
   const auto add = [&](std::size_t g) {
     if (!groups[g].settings.has("sessions")) return false;
-    add_once(holders, g);
+    add_unique(holders, g);
     return true;
   };
-  for (const TopologyPath& path : service.paths) {
-    for (const TopologyStep& step : path.steps) {
+  for (const RequestPath& path : service.paths) {
+    for (const RequestStep& step : path.steps) {
       for (const std::size_t g : step.groups) {
         if (add(g)) continue;
-        for (const Ref member : groups[g].members) {
-          if (member.group) add(member.index);
+        for (const EntityRef member : groups[g].members) {
+          if (member.is_group) add(member.index);
         }
       }
     }
@@ -145,16 +146,16 @@ std::vector<std::size_t> Topology::session_holders(const TopologyService& servic
   return holders;
 }
 
-std::set<std::size_t> Topology::linked() const {
-  std::set<std::size_t> all;
+std::set<std::size_t> Topology::link_endpoints() const {
+  std::set<std::size_t> endpoints;
   for (const TopologyComponent& link : components)
-    all.insert(link.between.begin(), link.between.end());
-  return all;
+    endpoints.insert(link.link_ends.begin(), link.link_ends.end());
+  return endpoints;
 }
 
-bool Topology::networked() const {
-  return std::ranges::any_of(components,
-                             [](const TopologyComponent& c) { return c.is(Part::link); });
+bool Topology::has_links() const {
+  return std::ranges::any_of(
+      components, [](const TopologyComponent& c) { return c.has_network_role(NetworkRole::link); });
 }
 
 }  // namespace nines

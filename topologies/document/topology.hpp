@@ -1,4 +1,7 @@
-// Topology: the whole document, checked and immutable.
+// Topology: the checked, immutable form of a topology file, with all names resolved to indices.
+//
+// This folder defines the document: its keys (document.hpp), its form after types and ranges are
+// expanded (resolved.hpp), and the outputs derived from it: YAML, hash and schema. Start here.
 #pragma once
 
 #include <map>
@@ -15,240 +18,244 @@
 
 namespace nines {
 
-/// A component, by index, or a group.
-struct Ref {
-  bool group = false;
+/// Refers to a component or a group by its index in `Topology::components` or `Topology::groups`.
+struct EntityRef {
+  bool is_group = false;
   std::size_t index = 0;
-  bool operator==(const Ref&) const = default;
-  auto operator<=>(const Ref&) const = default;
+  bool operator==(const EntityRef&) const = default;
+  auto operator<=>(const EntityRef&) const = default;
 };
-/// One of these is needed.
-using Clause = std::vector<Ref>;
+/// A dependency that is met while at least one of these components or groups is available.
+using AnyOfDependency = std::vector<EntityRef>;
 
-/// Components, links and domains. A domain is called "domain:rack-a", so that a component may be
-/// called like it.
+/// A component, link, failure domain or replication stream. A domain's name has a prefix, as in
+/// "domain:rack-a", so that a component may also be called "rack-a".
 struct TopologyComponent {
   std::string name;
-  const Kind* kind = nullptr;
-  std::shared_ptr<const Settings> settings;  ///< its type and its own, merged
-  Place place;                               ///< of its name
-  std::size_t number_in_range = 0;           ///< of the names that its key stands for
-  bool forwards = false;                     ///< what others send may pass it
-  std::vector<std::size_t> domains;          ///< that it is in directly
-  std::vector<Clause> needs;
-  /// When the repair of a failure mode begins; by its place among the modes.
-  struct RepairStart {
-    std::vector<Ref> needs;
-    std::vector<Ref> once_down;
+  const ComponentKind* kind = nullptr;
+  std::shared_ptr<const Settings> settings;  ///< its own keys merged over those of its type
+  SourceSpan span;                           ///< location of the component's name
+  std::size_t index_in_range = 0;            ///< 0-based position in a name range like web-[1..4]
+  bool forwards_traffic = false;
+  std::vector<std::size_t> domains;  ///< failure domains that directly contain the component
+  std::vector<AnyOfDependency> dependencies;
+  /// A failure mode's `repair_starts`. `repair_conditions` is keyed by the index of the mode.
+  struct RepairConditions {
+    std::vector<EntityRef> prerequisites;
+    std::vector<EntityRef> revealed_by;
   };
-  std::map<std::size_t, RepairStart> repair_starts;
-  std::vector<std::size_t> between;      ///< of a link: its two ends
-  std::vector<std::size_t> hosts;        ///< on one of which it runs
-  std::size_t first_host = 0;            ///< the place among those of the one it starts on
-  std::optional<std::size_t> scheduler;  ///< group that must stand for it to be moved
-  std::optional<std::size_t> feeds;      ///< of a stream: the component to which it brings writes
-  std::optional<std::size_t> fed_from;   ///< and from which; none: the primary
-  bool is(Part part) const { return kind != nullptr && kind->part == part; }
-  const std::vector<Entry>& failures() const { return settings->table("failures"); }
-  /// As its section has it: a domain without "domain:".
-  std::string own_name() const { return is(Part::domain) ? name.substr(7) : name; }
-  /// A place in the network, as links, domains and streams are not.
-  bool in_graph() const { return !is(Part::domain) && !is(Part::link) && !is(Part::stream); }
+  std::map<std::size_t, RepairConditions> repair_conditions;
+  std::vector<std::size_t> link_ends;
+  std::vector<std::size_t> hosts;              ///< components that can host this one
+  std::size_t initial_host = 0;                ///< index into `hosts`
+  std::optional<std::size_t> scheduler_group;  ///< must be available to move to a new host
+  std::optional<std::size_t> stream_target;    ///< replication stream only: receiving replica
+  std::optional<std::size_t> stream_source;    ///< sending replica; nullopt: the primary
+  bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
+  const std::vector<TableEntry>& failure_modes() const { return settings->table("failures"); }
+  /// Returns the name as written in the document, without the "domain:" prefix.
+  std::string short_name() const {
+    return has_network_role(NetworkRole::domain) ? name.substr(7) : name;
+  }
+  bool is_network_node() const {
+    return !has_network_role(NetworkRole::domain) && !has_network_role(NetworkRole::link) &&
+           !has_network_role(NetworkRole::stream);
+  }
 };
 
-/// The members of all shards together, where a key may have its copies on any of them: in different
-/// racks, or else in all racks.
-struct MixedKeys {
-  std::vector<Ref> members;
-  std::vector<std::size_t> rack;  ///< by member
-  std::size_t racks = 1;
-  std::size_t copies = 1;
+/// Placement for a sharded group in which any members may hold the replicas of a key. The replicas
+/// go to different racks or, if there are too few racks, to all of them.
+struct ShardKeyPlacement {
+  std::vector<EntityRef> members;
+  std::vector<std::size_t> rack_of_member;
+  std::size_t rack_count = 1;
+  std::size_t replication_factor = 1;
 };
 
 struct TopologyGroup {
   std::string name;
   const Policy* policy = nullptr;
   Settings settings;
-  std::vector<Ref> members;  ///< in order
-  std::vector<Clause> needs;
-  std::optional<std::size_t> witness;  ///< component
-  std::optional<Ref> backed_up_by;
-  std::vector<std::size_t> heartbeats_over;  ///< components; none: they take any way
-  std::optional<std::size_t> store;          ///< group where its sessions live
-  /// One of several groups that share the keys, each on some of the members.
+  std::vector<EntityRef> members;  ///< in declared order
+  std::vector<AnyOfDependency> dependencies;
+  std::optional<std::size_t> witness;  ///< index of a component that votes but holds no data
+  std::optional<EntityRef> backed_up_by;
+  std::vector<std::size_t> heartbeat_switches;  ///< component indices; empty: any route
+  std::optional<std::size_t> session_store;     ///< index of the group that stores the sessions
+  /// A sharded group becomes one `TopologyGroup` per shard, each with a subset of the members.
   struct Shard {
-    std::size_t number = 0;  ///< from 0; the groups stand one after the other
-    std::size_t of = 0;
-    std::string name;             ///< of all shards together, as the user calls them
-    std::vector<Ref> members;     ///< of all shards together; said of the first
-    bool primaries_vote = false;  ///< of all shards, on who takes over in this one
-    std::shared_ptr<const MixedKeys> mixed = {};  ///< none: its keys are on its members alone
+    std::size_t index = 0;  ///< 0-based; the shards are adjacent in `Topology::groups`
+    std::size_t shard_count = 0;
+    std::string group_name;              ///< name of the sharded group in the document
+    std::vector<EntityRef> all_members;  ///< members of all shards; set in shard 0 only
+    bool primaries_vote = false;  ///< the primaries of all shards vote on this shard's failover
+    /// Null if the shard's keys are stored only on its own members.
+    std::shared_ptr<const ShardKeyPlacement> key_placement = {};
   };
   std::optional<Shard> shard;
-  /// Of the first shard: the name and the members of all of them.
-  const std::string& whole_name() const { return shard ? shard->name : name; }
-  const std::vector<Ref>& all_members() const { return shard ? shard->members : members; }
-  /// Those of its members that are no groups.
-  std::vector<std::size_t> components() const;
-  GroupStructure structure;  ///< what its policy says of it; of a draft nothing
-  Place place;
+  const std::string& declared_name() const { return shard ? shard->group_name : name; }
+  const std::vector<EntityRef>& all_members() const { return shard ? shard->all_members : members; }
+  /// Returns the indices of the direct members that are components, not nested groups.
+  std::vector<std::size_t> component_members() const;
+  GroupStructure structure;  ///< derived from the policy; unset in an invalid topology
+  SourceSpan span;
 };
 
-struct TopologyStep {
+struct RequestStep {
   enum class Kind : unsigned char { one, all, any, shards };
   Kind kind = Kind::one;
   std::vector<std::size_t> groups;
 };
 
-enum class Requests : unsigned char { all, reads, writes };
+enum class RequestClass : unsigned char { all, reads, writes };
 
-/// The path of a class of requests or, where a step is of shards, of those for the keys of one: as
-/// if that step were that shard alone.
-struct TopologyPath {
-  std::string name;  ///< "reads", "writes", "db.1/reads"; empty: all requests
-  Requests requests = Requests::all;
-  std::vector<TopologyStep> steps;
-  double offered_per_s = 0.0;  ///< 0: no workload
-  /// A cache: reads that it has take so many of the steps, then the group, and no others.
+/// The groups that one class of requests passes through. A sharded step yields one path per shard,
+/// in which that step is the shard alone.
+struct RequestPath {
+  std::string name;  ///< e.g. "reads", "writes", "db.1/reads"; empty: all requests
+  RequestClass request_class = RequestClass::all;
+  std::vector<RequestStep> steps;
+  double offered_per_s = 0.0;  ///< request rate; 0 if the service has no workload
+  /// A cache on the path. A hit takes the first `steps_before` steps and ends at `group`.
   struct Cache {
     std::size_t steps_before = 0;
     std::size_t group = 0;
   };
   std::optional<Cache> cache = {};
-  /// A queue, the last step: what it has acknowledged goes on behind it later.
+  /// A queue that is the last of `steps`. Acknowledged writes later take `downstream_steps`.
   struct Queue {
     std::size_t group = 0;
-    std::vector<TopologyStep> behind;
+    std::vector<RequestStep> downstream_steps;
   };
   std::optional<Queue> queue = {};
-  /// All groups that its requests may pass, at once or later.
+  /// Returns the index of every group on the path, including the cache and those after the queue.
   std::vector<std::size_t> groups() const;
 };
 
 struct TopologyService {
   std::string name;
-  std::size_t from = 0;             ///< component
-  std::vector<TopologyPath> paths;  ///< one, or one for reads and one for writes; by shard
-  std::vector<Clause> needs;
-  bool has_workload() const;  ///< requests, not only sessions
+  std::size_t client = 0;          ///< index of the component that sends the requests
+  std::vector<RequestPath> paths;  ///< one per request class and shard
+  std::vector<AnyOfDependency> dependencies;
+  bool has_workload() const;  ///< true if the request rate is above 0; sessions do not count
   bool has_sessions() const;
-  ServiceObjectives objectives() const;     ///< its own
-  std::vector<std::size_t> groups() const;  ///< of all paths; a group may stand several times
+  ServiceObjectives objectives() const;     ///< excludes the topology-wide objectives
+  std::vector<std::size_t> groups() const;  ///< groups on all paths, with duplicates
   Settings settings;
-  Place place;
+  SourceSpan span;
 };
 
 struct TopologyCrew {
   std::string name;
   Settings settings;
-  Place place;
-  bool is_called = false;  ///< it must be told and answer, or it has more to do than repairs
+  SourceSpan span;
+  bool is_on_call = false;  ///< must be paged first, or has duties besides repairs
 };
 
 struct TopologyAlert {
   std::string name;
   Settings settings;
-  Place place;
-  std::vector<Ref> watches;
-  std::vector<std::size_t> services;  ///< that it watches
-  std::vector<Ref> needs;
+  SourceSpan span;
+  std::vector<EntityRef> watched_entities;
+  std::vector<std::size_t> watched_services;
+  std::vector<EntityRef> dependencies;
 };
 
-/// Planned work, or an experiment.
-struct TopologyWork {
+/// Planned maintenance or a deployment (an entry of `work`), or a chaos experiment.
+struct PlannedWork {
   std::string name;
-  /// Where it concerns one group and nothing else; of several shards the first.
+  /// The target if it is exactly one group (its first shard, if sharded); otherwise nullopt.
   std::optional<std::size_t> group;
-  /// By member, the components that leave together. A domain comes first, then those in it that
-  /// hand over what they do; the others are masked by it.
+  /// For each target, the components that go out of service together. A domain is listed first,
+  /// then its components that can hand over their roles; the rest go down with the domain.
   std::vector<std::vector<std::size_t>> members;
   Settings settings;
-  bool is_asked = false;  ///< the one experiment that a run is about, whatever time it is given
-  /// What it concerns, as the file says: "web", "rack-a, rack-b".
-  std::string subject() const;
+  bool is_selected = false;  ///< the experiment chosen by `TrimOptions`, which overrides its time
+  /// Returns the targets as written under `of`, e.g. "web" or "rack-a, rack-b".
+  std::string target_names() const;
 };
 
 /// A scripted fault, and the failure mode that it adds to its component.
 struct TopologyFault {
   std::size_t component = 0;
   Settings settings;
-  Settings mode;
-  bool with_previous = false;  ///< the fault before it is of the same entry
+  Settings failure_mode;
+  bool same_entry_as_previous = false;  ///< true if one entry of `faults` produced both
 };
 
-struct Objectives {
+struct TopologyObjectives {
   std::optional<double> availability;
   std::optional<double> rto_s;
   std::optional<double> rpo_writes;
   std::optional<double> rpo_s;
-  std::optional<double> requests;
+  std::optional<double> served_fraction;
   Settings settings;
 };
 
-/// What prices share.
-struct Costs {
-  std::string currency;  ///< "USD"; empty: nothing has a price
-  double lifetime_s = 0.0;
-  double lost_write = 0.0;
+/// The `costs` section: settings that apply to all prices.
+struct CostSettings {
+  std::string currency;  ///< e.g. "USD"; empty if the topology has no prices
+  double asset_lifetime_s = 0.0;
+  double lost_write_cost = 0.0;
   Settings settings;
 };
 
 struct Topology {
-  std::string name;  ///< of the file, without directory and ending
+  std::string name;  ///< file name without directory and extension
   std::string title;
-  std::shared_ptr<const Resolved> resolved;  ///< the document from which all the rest is made
+  std::shared_ptr<const ResolvedDocument> resolved;  ///< the other fields are built from this
   std::vector<TopologyComponent> components;
   std::vector<TopologyGroup> groups;
   std::vector<TopologyService> services;
   std::vector<TopologyCrew> crews;
   std::vector<TopologyAlert> alerts;
-  std::vector<TopologyWork> work;
-  std::vector<TopologyWork> experiments;
+  std::vector<PlannedWork> planned_work;
+  std::vector<PlannedWork> experiments;
   std::vector<TopologyFault> faults;
-  Objectives objectives;
-  Costs costs;
-  std::vector<Doubt> doubts;    ///< about its inputs, in the order in which it is written back
-  bool has_objectives() const;  ///< of its own, or of a service
-  bool networked() const;       ///< it has links
-  std::set<std::size_t> linked() const;  ///< the ends of all links
-  const std::string& name_of(Ref ref) const {
-    return ref.group ? groups[ref.index].name : components[ref.index].name;
+  TopologyObjectives objectives;
+  CostSettings costs;
+  std::vector<InputRange> input_ranges;  ///< in the order in which `write_yaml` emits them
+  bool has_objectives() const;           ///< true if the topology or any service has objectives
+  bool has_links() const;
+  std::set<std::size_t> link_endpoints() const;  ///< components at either end of any link
+  const std::string& name_of(EntityRef ref) const {
+    return ref.is_group ? groups[ref.index].name : components[ref.index].name;
   }
-  /// The groups that hold the sessions of a service: a group that says so, or
-  /// members of a group that do.
-  std::vector<std::size_t> session_holders(const TopologyService& service) const;
-  /// All components of each domain, at any depth; domains that have none are left out.
+  /// Returns the groups with a `sessions` key that are on the paths of `service`, or that are
+  /// direct members of a group on those paths.
+  std::vector<std::size_t> session_holding_groups(const TopologyService& service) const;
+  /// Maps each non-empty failure domain to all components in it, including nested domains.
   std::map<std::size_t, std::vector<std::size_t>> members_by_domain() const;
-  /// Components that are away at times for planned work, each with its work.
-  std::map<std::size_t, std::vector<const TopologyWork*>> worked_on() const;
-  /// All components below a component or a group, at any depth, in order.
-  std::vector<std::size_t> leaves_of(Ref ref) const;
-  /// All that components, groups and services name in `needs` and `needs_any`.
-  std::set<Ref> needed() const;
-  /// Components that their group may add and remove.
-  struct Scaled {
-    bool host = false;     ///< by what runs on them, and not by the load
-    bool at_first = true;  ///< it is there when a run begins
+  /// Maps each component that planned work takes out of service to the entries that do so.
+  std::map<std::size_t, std::vector<const PlannedWork*>> planned_work_by_component() const;
+  /// Returns the components in group `ref` at any depth, in order, or `ref` if it is a component.
+  std::vector<std::size_t> leaf_components(EntityRef ref) const;
+  /// Returns every component and group that a component, group or service depends on.
+  std::set<EntityRef> dependency_targets() const;
+  /// Describes a component that autoscaling can add and remove.
+  struct ScalingRole {
+    bool is_host = false;  ///< scaled by the demand for hosts (`provisioning`), not by load
+    bool initially_present = true;
   };
-  std::map<std::size_t, Scaled> scaled() const;
-  /// By all services that pass a group, at a load of 100 %.
+  std::map<std::size_t, ScalingRole> autoscaled_components() const;
+  /// Returns the request rate that all services send through `group` at 100 % of the load profile.
   double offered_per_s(std::size_t group) const;
-  /// Of all that gives it its meaning: not comments, spelling, order of keys or `layout`.
+  /// Hash of the topology's content. Comments, spelling, key order and `layout` do not affect it.
   std::string input_hash;
 };
 
-/// Where files that a document names are found, and those that were read.
-struct NamedFiles {
-  NamedFiles() = default;
-  NamedFiles(std::string folder) : directory(std::move(folder)) {}  // NOLINT: most have no more
-  NamedFiles(const char* folder) : directory(folder) {}             // NOLINT
+/// The data files that a document refers to, such as the samples of `empirical(file=…)`.
+struct DataFiles {
+  DataFiles() = default;
+  DataFiles(std::string folder) : directory(std::move(folder)) {}  // NOLINT: most have no more
+  DataFiles(const char* folder) : directory(folder) {}             // NOLINT
 
-  std::string directory;  ///< empty: there are none but those that are known
-  /// By name: looked at first, and added to when one is read.
+  std::string directory;  ///< base of relative paths; empty: use only `contents`
+  /// Cache of file contents by name. It is searched before the disk, and filled on each read.
   std::map<std::string, std::shared_ptr<const std::string>> contents;
 };
 
-/// Bounds against hostile files.
-inline constexpr std::size_t kMostComponents = 200'000;
+/// Limit that protects against malicious or runaway input.
+inline constexpr std::size_t kMaxComponents = 200'000;
 
 }  // namespace nines

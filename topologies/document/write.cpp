@@ -9,174 +9,185 @@
 
 #include "engine/base/text.hpp"
 #include "topologies/document/derived.hpp"
-#include "topologies/language/law_text.hpp"
+#include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines {
 namespace {
 
-/// A scalar, quoted where YAML would read it otherwise.
-std::string scalar(const std::string& text) {
-  const bool plain =
+/// Returns `text` as a YAML scalar, in quotes if YAML would otherwise misread it.
+std::string quote_if_needed(const std::string& text) {
+  const bool is_plain =
       !text.empty() && text.find_first_of("\n\t\"'#,[]{}&*!|>%@`\\") == std::string::npos &&
       text.find(": ") == std::string::npos && text.back() != ':' && text.front() != ' ' &&
       text.back() != ' ' && text.front() != '-' && text.front() != '?' && text.front() != ':' &&
       text != "~" && text != "null" && text != "Null" && text != "NULL";
-  return plain ? text : in_quotes(text);
+  return is_plain ? text : double_quoted(text);
 }
 
-Node word_at(std::string text, Place place) {
-  return {Node::Kind::scalar, std::move(text), false, place};
+YamlValue make_scalar(std::string text, SourceSpan span) {
+  return {YamlValue::Kind::scalar, std::move(text), false, span};
 }
-Node node_of(const KeysInOrder& keys, Place place);
-Node node_of(double number) { return word_at(fmt::format("{}", number), {}); }
-Node node_of(const NamedAt& name) { return word_at(name.name, name.place); }
+YamlValue to_yaml(const OrderedSettings& keys, SourceSpan span);
+YamlValue to_yaml(double number) { return make_scalar(fmt::format("{}", number), {}); }
+YamlValue to_yaml(const LocatedName& name) { return make_scalar(name.name, name.span); }
 
 template <class Item>
-Node list_of(const std::vector<Item>& items, Place place);
+YamlValue to_yaml_list(const std::vector<Item>& items, SourceSpan span);
 
-Node node_of(const Bundle& bundle) {
-  if (bundle.word.empty()) return node_of(bundle.names.front());
-  Node map = node_of(KeysInOrder{}, bundle.place);
-  map.entries.push_back({word_at(bundle.word, bundle.place), list_of(bundle.names, bundle.place)});
+YamlValue to_yaml(const TaggedNames& tagged) {
+  if (tagged.tag.empty()) return to_yaml(tagged.names.front());
+  YamlValue map = to_yaml(OrderedSettings{}, tagged.span);
+  map.entries.push_back(
+      {make_scalar(tagged.tag, tagged.span), to_yaml_list(tagged.names, tagged.span)});
   return map;
 }
 
 template <class Item>
-Node list_of(const std::vector<Item>& items, Place place) {
-  Node list{.kind = Node::Kind::sequence, .place = place};
+YamlValue to_yaml_list(const std::vector<Item>& items, SourceSpan span) {
+  YamlValue list{.kind = YamlValue::Kind::sequence, .span = span};
   for (const Item& item : items) {
-    list.items.push_back(node_of(item));
-    if (list.items.back().place.end == 0) list.items.back().place = place;  // it is derived
+    list.items.push_back(to_yaml(item));
+    // Derived items have no span of their own.
+    if (list.items.back().span.end == 0) list.items.back().span = span;
   }
   return list;
 }
 
-/// An entry of a table or, without a name, of a list.
-void add_entry(Node& to, const NamedAt& name, Node map) {
-  to.kind = name.name.empty() ? Node::Kind::sequence : Node::Kind::map;
-  if (name.name.empty()) return to.items.push_back(std::move(map));
-  to.entries.push_back({node_of(name), std::move(map)});
+/// Adds `map` to `parent` under `name`, or as a list item if the name is empty.
+void add_entry(YamlValue& parent, const LocatedName& name, YamlValue map) {
+  parent.kind = name.name.empty() ? YamlValue::Kind::sequence : YamlValue::Kind::map;
+  if (name.name.empty()) return parent.items.push_back(std::move(map));
+  parent.entries.push_back({to_yaml(name), std::move(map)});
 }
 
-/// Null: an empty table.
-Node node_of(const Setting& setting) {
+/// Converts a setting to YAML. An empty table becomes null.
+YamlValue to_yaml(const Setting& setting) {
   const auto& value = setting.value;
-  if (const auto* record = std::get_if<Settings>(&value))
-    return node_of(in_order(*record), setting.place);
+  if (const auto* nested = std::get_if<Settings>(&value))
+    return to_yaml(in_document_order(*nested), setting.span);
   if (const auto* numbers = std::get_if<std::vector<double>>(&value))
-    return list_of(*numbers, setting.place);
-  if (const auto* bundles = std::get_if<std::vector<Bundle>>(&value))
-    return list_of(*bundles, setting.place);
-  if (const auto* names = std::get_if<std::vector<NamedAt>>(&value)) {
-    const bool one = names->size() == 1 && !setting.text.empty();  // it was no list
-    return one ? word_at(names->front().name, setting.place) : list_of(*names, setting.place);
+    return to_yaml_list(*numbers, setting.span);
+  if (const auto* tagged_list = std::get_if<std::vector<TaggedNames>>(&value))
+    return to_yaml_list(*tagged_list, setting.span);
+  if (const auto* names = std::get_if<std::vector<LocatedName>>(&value)) {
+    const bool is_scalar = names->size() == 1 && !setting.text.empty();  // written without brackets
+    return is_scalar ? make_scalar(names->front().name, setting.span)
+                     : to_yaml_list(*names, setting.span);
   }
-  const auto* entries = std::get_if<std::vector<Entry>>(&value);
-  if (entries == nullptr) return word_at(setting.text, setting.place);
-  Node table{.place = setting.place};
-  for (const auto& [name, of] : *entries) add_entry(table, name, node_of(in_order(of), of.place));
+  const auto* entries = std::get_if<std::vector<TableEntry>>(&value);
+  if (entries == nullptr) return make_scalar(setting.text, setting.span);
+  YamlValue table{.span = setting.span};
+  for (const auto& [name, settings] : *entries)
+    add_entry(table, name, to_yaml(in_document_order(settings), settings.span));
   return table;
 }
 
-Node node_of(const KeysInOrder& keys, Place place) {
-  Node map{.kind = Node::Kind::map, .place = place};
+YamlValue to_yaml(const OrderedSettings& keys, SourceSpan span) {
+  YamlValue map{.kind = YamlValue::Kind::map, .span = span};
   for (const auto& [key, setting] : keys) {
-    Node value = setting->is_default ? Node{} : node_of(*setting);
-    if (value.kind == Node::Kind::null) continue;
-    map.entries.push_back({word_at(key, setting->key_place), std::move(value)});
+    YamlValue value = setting->is_default ? YamlValue{} : to_yaml(*setting);
+    if (value.kind == YamlValue::Kind::null) continue;
+    map.entries.push_back({make_scalar(key, setting->key_span), std::move(value)});
   }
   return map;
 }
 
-class Writer {
+class YamlWriter {
  public:
-  Writer(const Topology& topology, const NamedFiles& files) : files_(files) {
-    for (const Doubt& doubt : topology.doubts) anchors_[doubt.place.begin];
+  YamlWriter(const Topology& topology, const DataFiles& files) : files_(files) {
+    for (const InputRange& range : topology.input_ranges) anchors_[range.span.begin];
   }
 
-  /// The keys of a map or the items of a list, each in a line of its own.
-  std::string block(const Node& node, const std::string& indent) {
+  /// Formats a map or list in block style, with one key or item per line.
+  std::string format_block(const YamlValue& node, const std::string& indent) {
     std::string out;
     for (const auto& [key, value] : node.entries) {
-      out.append(indent).append(scalar(key.text)).append(":").append(behind_key(value, indent));
+      out.append(indent)
+          .append(quote_if_needed(key.text))
+          .append(":")
+          .append(format_value(value, indent));
     }
-    for (const Node& item : node.items)
-      out.append(indent).append("-").append(behind_key(item, indent));
+    for (const YamlValue& item : node.items)
+      out.append(indent).append("-").append(format_value(item, indent));
     return out;
   }
 
  private:
-  std::string behind_key(const Node& node, const std::string& indent) {
-    // Of the maps in lists only those such as {any: [a, b]} have a single key.
-    const bool has_lines =
-        !node.entries.empty() ||
-        std::ranges::any_of(node.items, [](const Node& item) { return item.entries.size() > 1; });
-    return has_lines ? "\n" + block(node, indent + "  ") : " " + in_line(node) + "\n";
+  std::string format_value(const YamlValue& node, const std::string& indent) {
+    // Lists stay on one line unless they hold maps with several keys, unlike {any: [a, b]}.
+    const bool is_multiline =
+        !node.entries.empty() || std::ranges::any_of(node.items, [](const YamlValue& item) {
+          return item.entries.size() > 1;
+        });
+    return is_multiline ? "\n" + format_block(node, indent + "  ") : " " + format_flow(node) + "\n";
   }
 
-  std::string in_line(const Node& node) {
+  std::string format_flow(const YamlValue& node) {
     std::vector<std::string> parts;
-    for (const Node& item : node.items) parts.push_back(in_line(item));
-    for (const auto& [key, value] : node.entries) parts.push_back(key.text + ": " + in_line(value));
-    if (node.kind == Node::Kind::map) return fmt::format("{{{}}}", fmt::join(parts, ", "));
-    if (node.kind == Node::Kind::sequence) return fmt::format("[{}]", fmt::join(parts, ", "));
-    if (node.quoted) return scalar(node.text);
-    const auto doubt = anchors_.find(node.place.begin);
-    if (doubt == anchors_.end() || node.text.find("..") == std::string::npos) {
-      return scalar(with_samples(node.text));
+    for (const YamlValue& item : node.items) parts.push_back(format_flow(item));
+    for (const auto& [key, value] : node.entries)
+      parts.push_back(key.text + ": " + format_flow(value));
+    if (node.kind == YamlValue::Kind::map) return fmt::format("{{{}}}", fmt::join(parts, ", "));
+    if (node.kind == YamlValue::Kind::sequence) return fmt::format("[{}]", fmt::join(parts, ", "));
+    if (node.is_quoted) return quote_if_needed(node.text);
+    const auto anchor = anchors_.find(node.span.begin);
+    if (anchor == anchors_.end() || node.text.find("..") == std::string::npos) {
+      return quote_if_needed(inline_samples(node.text));
     }
-    // One value with a range of doubt is one input, however many components have it.
-    if (!doubt->second.empty()) return "*" + doubt->second;
-    doubt->second = fmt::format("input-{}", ++inputs_);
-    return "&" + doubt->second + " " + scalar(with_samples(node.text));
+    // Use an anchor, so that a value with a range stays one input when components share it.
+    if (!anchor->second.empty()) return "*" + anchor->second;
+    anchor->second = fmt::format("input-{}", ++anchor_count_);
+    return "&" + anchor->second + " " + quote_if_needed(inline_samples(node.text));
   }
 
-  /// The samples themselves in place of the file that has them: the text may be read elsewhere.
-  std::string with_samples(const std::string& text) const {
-    static const std::regex from_file("empirical\\( *file=([^ )]*) *\\)");
-    std::smatch found;
-    if (text.find("file=") == std::string::npos || !std::regex_search(text, found, from_file)) {
+  /// Replaces each `empirical(file=…)` with its samples, so that the text is self-contained.
+  std::string inline_samples(const std::string& text) const {
+    static const std::regex file_regex("empirical\\( *file=([^ )]*) *\\)");
+    std::smatch match;
+    if (text.find("file=") == std::string::npos || !std::regex_search(text, match, file_regex)) {
       return text;
     }
-    const FileReader known = [&](const std::string& name,
-                                 std::string&) -> std::optional<std::string> {
-      const auto at = files_.contents.find(name);
-      return at == files_.contents.end() ? std::nullopt : std::optional(*at->second);
+    const FileReader read_cached = [&](const std::string& name,
+                                       std::string&) -> std::optional<std::string> {
+      const auto it = files_.contents.find(name);
+      return it == files_.contents.end() ? std::nullopt : std::optional(*it->second);
     };
-    const LawPtr samples = parse_law(found.str(), known).law;
-    return found.prefix().str() + (samples ? samples->text() : found.str()) +
-           with_samples(found.suffix().str());
+    const DistributionPtr samples = parse_distribution(match.str(), read_cached).distribution;
+    return match.prefix().str() + (samples ? samples->to_string() : match.str()) +
+           inline_samples(match.suffix().str());
   }
 
-  const NamedFiles& files_;
-  std::map<std::uint32_t, std::string> anchors_;  ///< by place; empty: not written yet
-  int inputs_ = 0;
+  const DataFiles& files_;
+  std::map<std::uint32_t, std::string> anchors_;  ///< by source offset; empty until written
+  int anchor_count_ = 0;
 };
 
 }  // namespace
 
-Node written_out(const Topology& topology) {
-  Node root = node_of(KeysInOrder{}, {});
-  add_entry(root, {"nines", {}}, word_at("1", {}));
-  if (!topology.title.empty()) add_entry(root, {"title", {}}, word_at(topology.title, {}));
-  for (const auto& [declared, maps] : with_derived(topology)) {
-    Node section;
+YamlValue to_expanded_document(const Topology& topology) {
+  YamlValue root = to_yaml(OrderedSettings{}, {});
+  add_entry(root, {"nines", {}}, make_scalar("1", {}));
+  if (!topology.title.empty()) add_entry(root, {"title", {}}, make_scalar(topology.title, {}));
+  for (const auto& [declaration, maps] : sections_with_derived_keys(topology)) {
+    YamlValue section;
     for (const ResolvedMap& map : maps) {
-      add_entry(section, map.name, node_of(in_order(map.all()), map.settings->place));
+      add_entry(section, map.name,
+                to_yaml(in_document_order(map.effective_settings()), map.settings->span));
     }
-    add_entry(root, {declared->key, {}},
-              std::move(declared->type == Type::record ? section.items.front() : section));
+    add_entry(root, {declaration->key, {}},
+              std::move(declaration->type == ValueType::map ? section.items.front() : section));
   }
-  write_sources(root, topology.resolved->inputs, topology.resolved->source);
+  add_source_keys(root, topology.resolved->inputs, topology.resolved->default_source);
   return root;
 }
 
-std::string write_yaml(const Topology& topology, const NamedFiles& files) {
-  std::string out = Writer(topology, files).block(written_out(topology), "");
-  if (out.size() > kMostBytes) {
-    throw std::runtime_error(fmt::format(
-        "written out, the topology has {} bytes; at most {} are read", out.size(), kMostBytes));
+std::string write_yaml(const Topology& topology, const DataFiles& files) {
+  std::string out = YamlWriter(topology, files).format_block(to_expanded_document(topology), "");
+  if (out.size() > kMaxDocumentBytes) {
+    throw std::runtime_error(
+        fmt::format("written out, the topology has {} bytes; at most {} are read", out.size(),
+                    kMaxDocumentBytes));
   }
   return out;
 }

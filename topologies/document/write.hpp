@@ -1,15 +1,15 @@
-// Writes a topology back: as a document, and as YAML.
+// Serialises a topology, as a tree of values or as YAML text.
 #pragma once
 
 #include "topologies/document/topology.hpp"
 
 namespace nines {
 
-/// A document that loads to the same topology: types merged, ranges and sets written out. Its
-/// values have their places in the text that they came from.
-Node written_out(const Topology& topology);
+/// Returns a document that loads to the same topology, with types merged and ranges and sets
+/// expanded. Its values keep their spans in the original text.
+YamlValue to_expanded_document(const Topology& topology);
 
-/// That document as text, with samples in place of the files that have them.
-std::string write_yaml(const Topology& topology, const NamedFiles& files = {});
+/// Returns the expanded document as YAML text, with the samples of `empirical(file=…)` inlined.
+std::string write_yaml(const Topology& topology, const DataFiles& files = {});
 
 }  // namespace nines

@@ -8,28 +8,28 @@
 namespace nines {
 namespace {
 
-constexpr const char* kHost =
+constexpr const char* kHostFailureMode =
     "host:     {effect: silent, mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}";
 
-struct TypeText {
+struct TypeDefaults {
   DraftType type;
   const char* name;
   const char* kind;
-  std::vector<const char*> modes;
+  std::vector<const char*> failure_modes;
 };
 
-// As in the library: web-shop and postgresql-patroni say where the figures come from.
-const std::vector<TypeText>& type_texts() {
-  static const std::vector<TypeText> texts{
+// Values from the library topologies web-shop and postgresql-patroni, which cite their sources.
+const std::vector<TypeDefaults>& all_type_defaults() {
+  static const std::vector<TypeDefaults> defaults{
       {DraftType::balancer,
        "balancer",
        "load_balancer",
-       {"software: {mttf: 180d, mttr: 5min}", kHost}},
+       {"software: {mttf: 180d, mttr: 5min}", kHostFailureMode}},
       {DraftType::server,
        "server",
        "node",
        {"software: {mttf: 60d, time_to_repair: lognormal(median=3min p95=20min)}",
-        "hang:     {effect: hang, mttf: 120d, mttr: 15min}", kHost}},
+        "hang:     {effect: hang, mttf: 120d, mttr: 15min}", kHostFailureMode}},
       {DraftType::database,
        "database",
        "node",
@@ -40,60 +40,63 @@ const std::vector<TypeText>& type_texts() {
        "node",
        {"software: {mttf: 60d, time_to_repair: lognormal(median=3min p95=20min)}",
         "hang:     {effect: hang, mttf: 120d, mttr: 15min}"}}};
-  return texts;
+  return defaults;
 }
 
-const TypeText& text_of(DraftType type) { return type_texts()[static_cast<std::size_t>(type)]; }
+const TypeDefaults& defaults_of(DraftType type) {
+  return all_type_defaults()[static_cast<std::size_t>(type)];
+}
 
-/// What names may not have becomes a hyphen; what YAML reads as something else gets a letter.
-std::string name_of(const std::string& wanted) {
+/// Replaces invalid characters with hyphens, and prefixes "n" if YAML could misread the name.
+std::string sanitize_name(const std::string& raw) {
   std::string name;
-  for (const char c : wanted) {
-    const bool fits = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                      c == '.' || c == '_' || c == '-';
-    name += fits ? c : '-';
+  for (const char c : raw) {
+    const bool is_valid_char = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                               (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
+    name += is_valid_char ? c : '-';
   }
   const bool is_null = name == "null" || name == "Null" || name == "NULL";
   const bool has_letter = name.find_first_not_of("0123456789.-") != std::string::npos;
   return has_letter && !is_null && name.front() != '-' ? name : "n" + name;
 }
 
-/// A balancer that shares its host fails by itself without it.
-std::string component_text(const DraftComponent& component) {
-  const TypeText& type = text_of(component.type);
+/// Formats a component as YAML. A balancer on a shared host gets only the software failure mode.
+std::string format_component(const DraftComponent& component) {
+  const TypeDefaults& type = defaults_of(component.type);
   if (component.domain.empty()) return fmt::format("{{kind: {}, type: {}}}", type.kind, type.name);
   if (component.type == DraftType::balancer) {
     return fmt::format("{{kind: {}, domain: {}, failures: {{{}}}}}", type.kind, component.domain,
-                       type.modes.front());
+                       type.failure_modes.front());
   }
   return fmt::format("{{kind: {}, type: {}, domain: {}}}", type.kind, type.name, component.domain);
 }
 
-/// The number at the end of a name, without a leading zero; and where it begins.
-std::pair<std::size_t, int> number_at_end(const std::string& name) {
-  std::size_t at = name.size();
-  while (at > 0 && name[at - 1] >= '0' && name[at - 1] <= '9') --at;
-  const std::size_t digits = name.size() - at;
-  if (digits == 0 || digits > 6 || (name[at] == '0' && digits > 1)) return {name.size(), -1};
-  return {at, std::stoi(name.substr(at))};
+/// Returns the offset and value of a name's trailing number; value -1 if none or zero-padded.
+std::pair<std::size_t, int> numeric_suffix(const std::string& name) {
+  std::size_t start = name.size();
+  while (start > 0 && name[start - 1] >= '0' && name[start - 1] <= '9') --start;
+  const std::size_t digits = name.size() - start;
+  if (digits == 0 || digits > 6 || (name[start] == '0' && digits > 1)) return {name.size(), -1};
+  return {start, std::stoi(name.substr(start))};
 }
 
-/// Names that follow one another, as one: web1, web2, web3 are web[1..3].
-std::string components_text(const std::vector<DraftComponent>& components) {
+/// Formats components as YAML, and merges consecutive equal ones: web1, web2, web3 → web[1..3].
+std::string format_components(const std::vector<DraftComponent>& components) {
   std::string out;
   for (std::size_t i = 0; i < components.size();) {
-    const auto [at, first] = number_at_end(components[i].name);
-    const std::string stem = components[i].name.substr(0, at);
+    const auto [suffix_start, first_number] = numeric_suffix(components[i].name);
+    const std::string stem = components[i].name.substr(0, suffix_start);
     std::size_t end = i + 1;
-    while (first >= 0 && end < components.size() &&
-           components[end].name == stem + std::to_string(first + static_cast<int>(end - i)) &&
-           component_text(components[end]) == component_text(components[i])) {
+    while (first_number >= 0 && end < components.size() &&
+           components[end].name ==
+               stem + std::to_string(first_number + static_cast<int>(end - i)) &&
+           format_component(components[end]) == format_component(components[i])) {
       ++end;
     }
-    const std::string name =
-        end - i > 1 ? fmt::format("{}[{}..{}]", stem, first, first + static_cast<int>(end - i) - 1)
-                    : components[i].name;
-    out += fmt::format("  {}: {}\n", name, component_text(components[i]));
+    const std::string name = end - i > 1 ? fmt::format("{}[{}..{}]", stem, first_number,
+                                                       first_number + static_cast<int>(end - i) - 1)
+                                         : components[i].name;
+    out += fmt::format("  {}: {}\n", name, format_component(components[i]));
     i = end;
   }
   return out;
@@ -101,49 +104,50 @@ std::string components_text(const std::vector<DraftComponent>& components) {
 
 }  // namespace
 
-std::string DraftGroup::line() const {
+std::string DraftGroup::to_inline_yaml() const {
   std::string out =
       fmt::format("{}: {{policy: {}, members: [{}]", name, policy, fmt::join(members, ", "));
-  for (const auto& [key, value] : keys) out += fmt::format(", {}: {}", key, value);
+  for (const auto& [key, value] : settings) out += fmt::format(", {}: {}", key, value);
   return out + "}";
 }
 
-std::string Draft::free_name(const std::string& wanted) const {
-  const std::string name = name_of(wanted);
-  const auto taken = [&](const std::string& one) {
-    const auto has = [&](const auto& list) {
-      return std::any_of(list.begin(), list.end(), [&](const auto& it) { return it.name == one; });
+std::string Draft::unique_name(const std::string& preferred) const {
+  const std::string name = sanitize_name(preferred);
+  const auto is_taken = [&](const std::string& candidate) {
+    const auto has_candidate = [&](const auto& list) {
+      return std::any_of(list.begin(), list.end(),
+                         [&](const auto& it) { return it.name == candidate; });
     };
-    return one == "users" || has(components) || has(groups) ||
-           std::find(domains.begin(), domains.end(), one) != domains.end();
+    return candidate == "users" || has_candidate(components) || has_candidate(groups) ||
+           std::find(domains.begin(), domains.end(), candidate) != domains.end();
   };
-  std::string found = name;
-  for (int i = 2; taken(found); ++i) found = fmt::format("{}-{}", name, i);
-  return found;
+  std::string unique = name;
+  for (int i = 2; is_taken(unique); ++i) unique = fmt::format("{}-{}", name, i);
+  return unique;
 }
 
 void Draft::add_service(const std::string& name, std::string through, std::string workload) {
-  const std::string wanted = name_of(name);
-  std::string found = wanted;
-  const auto taken = [&] {
+  const std::string base_name = sanitize_name(name);
+  std::string unique = base_name;
+  const auto is_taken = [&] {
     return std::any_of(services.begin(), services.end(),
-                       [&](const DraftService& service) { return service.name == found; });
+                       [&](const DraftService& service) { return service.name == unique; });
   };
-  for (int i = 2; taken(); ++i) found = fmt::format("{}-{}", wanted, i);
-  services.push_back({found, std::move(through), std::move(workload)});
+  for (int i = 2; is_taken(); ++i) unique = fmt::format("{}-{}", base_name, i);
+  services.push_back({unique, std::move(through), std::move(workload)});
 }
 
-std::string Draft::text() const {
+std::string Draft::to_yaml() const {
   std::string out = comment + "nines: 1\ntitle: " + title + "\n\ntypes:  # defaults: put yours\n";
-  for (const TypeText& type : type_texts()) {
-    const bool used =
+  for (const TypeDefaults& type : all_type_defaults()) {
+    const bool is_used =
         std::any_of(components.begin(), components.end(), [&](const DraftComponent& component) {
           return component.type == type.type &&
                  (component.domain.empty() || type.type != DraftType::balancer);
         });
-    if (!used) continue;
+    if (!is_used) continue;
     out += fmt::format("  {}:\n    failures:\n", type.name);
-    for (const char* mode : type.modes) out += fmt::format("      {}\n", mode);
+    for (const char* mode : type.failure_modes) out += fmt::format("      {}\n", mode);
   }
   if (!domains.empty()) out += "\ndomains:\n";
   for (const std::string& domain : domains) {
@@ -151,12 +155,12 @@ std::string Draft::text() const {
         "  {}: {{failures: {{host: {{mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}}}}}}\n",
         domain);
   }
-  out += "\ncomponents:\n  users: {kind: client}\n" + components_text(components) + "\ngroups:\n";
+  out += "\ncomponents:\n  users: {kind: client}\n" + format_components(components) + "\ngroups:\n";
   for (const DraftGroup& group : groups) {
     if (!group.comment.empty()) out += "  # " + group.comment + "\n";
     out += fmt::format("  {}:\n    policy: {}\n    members: [{}]\n", group.name, group.policy,
                        fmt::join(group.members, ", "));
-    for (const auto& [key, value] : group.keys) out += fmt::format("    {}: {}\n", key, value);
+    for (const auto& [key, value] : group.settings) out += fmt::format("    {}: {}\n", key, value);
   }
   out += "\nservices:  # the rates are defaults, too\n";
   for (const DraftService& service : services) {

@@ -1,4 +1,4 @@
-// Drafts: topologies that an import puts together, written as a person would write them.
+// Draft: the topology that an importer builds, and its output as readable YAML.
 #pragma once
 
 #include <string>
@@ -7,24 +7,24 @@
 
 namespace nines {
 
-/// What kinds of parts fail like. Each has ordinary laws, which the text marks as defaults.
+/// Component type, which selects default failure modes. The YAML output marks them as defaults.
 enum class DraftType : unsigned char { balancer, server, database, process };
 
 struct DraftComponent {
   std::string name;
   DraftType type = DraftType::server;
-  std::string domain;  ///< its host, where several processes share one; empty: it has its own
+  std::string domain;  ///< the host that it shares with other processes; empty: a dedicated host
 };
 
 struct DraftGroup {
   std::string name;
   std::string policy;
   std::vector<std::string> members;
-  std::vector<std::pair<std::string, std::string>> keys;  ///< as they are written
+  std::vector<std::pair<std::string, std::string>> settings;  ///< keys and values, as YAML text
   std::string comment;
 
-  /// "db: {policy: active_active, members: [a, b], …}".
-  std::string line() const;
+  /// Formats the group on one line: "db: {policy: active_active, members: [a, b], …}".
+  std::string to_inline_yaml() const;
 };
 
 struct DraftService {
@@ -37,16 +37,16 @@ struct Draft {
   std::string title;
   std::string comment;
   std::vector<std::string> domains;
-  std::vector<DraftComponent> components;  ///< beside the clients, called `users`
+  std::vector<DraftComponent> components;  ///< excludes the implicit client, `users`
   std::vector<DraftGroup> groups;
   std::vector<DraftService> services;
 
-  /// The name, or one like it that nothing in the draft has yet: what names may not have becomes a
-  /// hyphen.
-  std::string free_name(const std::string& wanted) const;
-  /// Under a name of its own.
+  /// Returns a valid name based on `preferred` that no component, group or domain has yet. Invalid
+  /// characters become hyphens, and a duplicate gets "-2", "-3" and so on.
+  std::string unique_name(const std::string& preferred) const;
+  /// Adds a service, with a numeric suffix on `name` if another service already has that name.
   void add_service(const std::string& name, std::string through, std::string workload);
-  std::string text() const;
+  std::string to_yaml() const;
 };
 
 }  // namespace nines

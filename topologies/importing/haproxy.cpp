@@ -7,46 +7,50 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "topologies/importing/haproxy_backend.hpp"
 #include "topologies/importing/haproxy_machines.hpp"
-#include "topologies/importing/haproxy_pool.hpp"
-#include "topologies/language/spelled.hpp"
+#include "topologies/language/unit_spelling.hpp"
 
 namespace nines {
 namespace {
 
-using Passes = HaproxyCheck::Passes;
+using PassingRole = HaproxyCheck::PassingRole;
 
-/// How a cluster finds its next primary, which no haproxy.cfg says.
-struct Election {
-  const char* name;
+/// Default failover settings of a database cluster. A haproxy.cfg does not describe the election.
+struct ElectionDefaults {
+  const char* product_name;
   const char* replication;
   const char* detection;
   double promotion_s;
 };
-// As in the library: postgresql-patroni and redis-sentinel say where the figures come from. MongoDB
-// 8.0, "Replica set configuration": heartbeats each 2 s, and an election after 10 s.
-constexpr Election kPatroni{"Patroni", "{lag: 100ms}",
-                            "{heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}", 2.0};
-constexpr Election kSentinel{"Sentinel", "{lag: 10ms}",
-                             "{heartbeat: {interval: 1s, misses: 31, process_ends: 30s}}", 1.2};
-constexpr Election kMongo{"MongoDB", "{lag: 100ms}", "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
+// Patroni and Sentinel: from the library topologies postgresql-patroni and redis-sentinel, which
+// cite their sources. MongoDB 8.0, "Replica set configuration": 2 s heartbeats, 10 s timeout.
+constexpr ElectionDefaults kPatroniDefaults{
+    "Patroni", "{lag: 100ms}", "{heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}", 2.0};
+constexpr ElectionDefaults kSentinelDefaults{
+    "Sentinel", "{lag: 10ms}", "{heartbeat: {interval: 1s, misses: 31, process_ends: 30s}}", 1.2};
+constexpr ElectionDefaults kMongoDefaults{"MongoDB", "{lag: 100ms}",
+                                          "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
 
-const Election& election_of(const HaproxyChecks& checks) {
+const ElectionDefaults& election_defaults_for(const EffectiveCheck& effective) {
   using Product = HaproxyCheck::Product;
-  const Product checked = checks.check->product();
-  const Product product = checked != Product::unknown ? checked : checks.section->product();
-  return product == Product::redis ? kSentinel : product == Product::mongodb ? kMongo : kPatroni;
+  const Product checked_product = effective.check->product();
+  const Product product =
+      checked_product != Product::unknown ? checked_product : effective.section->product();
+  return product == Product::redis     ? kSentinelDefaults
+         : product == Product::mongodb ? kMongoDefaults
+                                       : kPatroniDefaults;
 }
 
-/// Databases that copy each write to all members: nothing is lost when another one takes over.
-/// Their checks ask `clustercheck`, by its answer or on its port 9200 (Percona XtraDB Cluster,
-/// "Load balancing with HAProxy"; OpenStack High Availability Guide), or a name says it.
-bool copies_each_write(const HaproxySection& one, const HaproxyPool& pool) {
-  std::string names = one.name.text;
-  for (const HaproxyServer& server : one.servers) {
-    const HaproxyChecks checks = pool.checks_of(server);
-    if (checks.check->product() == HaproxyCheck::Product::galera) return true;
-    if (checks.options->check_port == "9200" || checks.check->port == "9200") return true;
+/// Detects a Galera cluster, which replicates each write to all members and so loses none in a
+/// failover. The signs are a `clustercheck` response, a check on its port 9200 (Percona XtraDB
+/// Cluster, "Load balancing with HAProxy"; OpenStack High Availability Guide), or a telltale name.
+bool is_multi_primary(const HaproxySection& section, const BackendTranslator& translator) {
+  std::string names = section.name.text;
+  for (const HaproxyServer& server : section.servers) {
+    const EffectiveCheck effective = translator.effective_check(server);
+    if (effective.check->product() == HaproxyCheck::Product::galera) return true;
+    if (effective.options->check_port == "9200" || effective.check->port == "9200") return true;
     names += " " + server.name.text;
   }
   std::transform(names.begin(), names.end(), names.begin(), [](unsigned char c) {
@@ -57,65 +61,69 @@ bool copies_each_write(const HaproxySection& one, const HaproxyPool& pool) {
       [&](const char* word) { return names.find(word) != std::string::npos; });
 }
 
-class Importer {
+class HaproxyImporter {
  public:
-  explicit Importer(Source source) : source_(std::move(source)) {}
+  explicit HaproxyImporter(SourceText source) : source_(std::move(source)) {}
 
-  Imported import() {
-    file_ = read_haproxy(source_, diagnostics_, remarks_);
-    if (file_.mark) {
-      Diagnostics only;
-      only.add(*file_.mark, fmt::format("this is a template that is not filled in: '{}'",
-                                        source_.at(*file_.mark)));
-      return {source_, {}, only.sorted()};
+  ImportResult import() {
+    config_ = parse_haproxy(source_, diagnostics_, warnings_);
+    if (config_.placeholder) {
+      Diagnostics errors;
+      errors.add_error(*config_.placeholder,
+                       fmt::format("this is a template that is not filled in: '{}'",
+                                   source_.text_at(*config_.placeholder)));
+      return {source_, {}, errors.sorted()};
     }
-    if (all_warnings()) build();
-    remarks_.tell(diagnostics_);
-    Imported imported{source_, {}, diagnostics_.sorted()};
-    if (all_warnings()) {
-      imported.topology = draft_.text();
-    } else if (!is_empty_) {
-      std::erase_if(imported.diagnostics, [](const Diagnostic& d) { return d.warning; });
+    if (has_no_errors()) build_draft();
+    warnings_.report_to(diagnostics_);
+    ImportResult result{source_, {}, diagnostics_.sorted()};
+    if (has_no_errors()) {
+      result.topology_yaml = draft_.to_yaml();
+    } else if (!has_no_routes_) {
+      std::erase_if(result.diagnostics, [](const Diagnostic& d) { return d.is_warning; });
     }
-    return imported;
+    return result;
   }
 
  private:
-  bool all_warnings() const {
-    const std::vector<Diagnostic> all = diagnostics_.sorted();
-    return std::ranges::all_of(all, &Diagnostic::warning);
+  bool has_no_errors() const {
+    const std::vector<Diagnostic> diagnostics = diagnostics_.sorted();
+    return std::ranges::all_of(diagnostics, &Diagnostic::is_warning);
   }
 
-  void build() {
-    ways_.emplace(file_.sections, remarks_);
-    std::vector<HaproxyWay> ways = ways_->find();
-    if (ways.empty()) {
-      is_empty_ = true;
-      diagnostics_.add({0, 0},
-                       "no server gets any request: there is nothing to import; expected a "
-                       "'frontend' or 'listen' with servers");
+  void build_draft() {
+    router_.emplace(config_.sections, warnings_);
+    std::vector<HaproxyRoute> routes = router_->find_routes();
+    if (routes.empty()) {
+      has_no_routes_ = true;
+      diagnostics_.add_error({0, 0},
+                             "no server gets any request: there is nothing to import; expected a "
+                             "'frontend' or 'listen' with servers");
       return;
     }
-    machines_.emplace(file_.sections, *ways_, draft_, remarks_);
-    const std::string balancer = draft_.free_name("haproxy");
-    draft_.components.push_back({balancer, DraftType::balancer, machines_->own()});
-    for (HaproxyWay& way : ways) {
-      add_group(*way.to);
-      keep_apart(way);
-      for (const HaproxySection* other : way.otherwise) add_group(*other);
+    machines_.emplace(config_.sections, *router_, draft_, warnings_);
+    const std::string balancer = draft_.unique_name("haproxy");
+    draft_.components.push_back({balancer, DraftType::balancer, machines_->haproxy_domain()});
+    for (HaproxyRoute& route : routes) {
+      add_group(*route.backend);
+      drop_overlapping_fallbacks(route);
+      for (const HaproxySection* fallback : route.fallbacks) add_group(*fallback);
     }
-    const std::string edge = draft_.free_name("edge");
+    const std::string edge = draft_.unique_name("edge");
     draft_.groups.insert(draft_.groups.begin(), {edge, "active_active", {balancer}, {}, ""});
-    std::vector<std::string> names;
-    for (const HaproxyWay& way : ways) {
-      const std::string behind = way.otherwise.empty() ? group_of(*way.to) : with_others(way);
-      if (behind.empty()) continue;
-      names.push_back(behind);
-      draft_.add_service(way.name, fmt::format("[{}, {}]", edge, behind),
-                         takes_writes(*way.to) ? "{reads: 100/s, writes: 10/s}" : "{reads: 100/s}");
+    std::vector<std::string> group_names;
+    for (const HaproxyRoute& route : routes) {
+      const std::string group_name =
+          route.fallbacks.empty() ? group_of(*route.backend) : add_fallback_group(route);
+      if (group_name.empty()) continue;
+      group_names.push_back(group_name);
+      draft_.add_service(
+          route.name, fmt::format("[{}, {}]", edge, group_name),
+          accepts_writes(*route.backend) ? "{reads: 100/s, writes: 10/s}" : "{reads: 100/s}");
     }
-    draft_.title = names.size() > 3 ? fmt::format("{} services behind one HAProxy", names.size())
-                                    : fmt::format("{} behind one HAProxy", fmt::join(names, ", "));
+    draft_.title = group_names.size() > 3
+                       ? fmt::format("{} services behind one HAProxy", group_names.size())
+                       : fmt::format("{} behind one HAProxy", fmt::join(group_names, ", "));
     draft_.comment =
         "# From a haproxy.cfg. It tells who serves and how soon a failure is noticed. How often "
         "parts\n"
@@ -123,265 +131,293 @@ class Importer {
         "yours.\n";
   }
 
-  /// A group counts each component once: a stand-in with a machine of those before it is left out.
-  void keep_apart(HaproxyWay& way) {
-    std::set<std::string> before;
-    const auto shares = [&](const HaproxySection* one) {
-      std::set<std::string> own;
-      for (const HaproxyServer& server : one->servers) {
-        if (server.serves() && ways_->behind(server) == nullptr)
-          own.insert(machines_->key_of(server));
+  /// Drops fallbacks that share a machine with an earlier backend: a group lists a component once.
+  void drop_overlapping_fallbacks(HaproxyRoute& route) {
+    std::set<std::string> used_machines;
+    const auto drop_if_overlapping = [&](const HaproxySection* section) {
+      std::set<std::string> machines;
+      for (const HaproxyServer& server : section->servers) {
+        if (server.receives_traffic() && router_->listener_at(server) == nullptr)
+          machines.insert(machines_->component_key(server));
       }
-      if (std::ranges::any_of(own, [&](const auto& key) { return before.contains(key); })) {
-        remarks_.add(one->name.place,
-                     "{} has a machine of the backend that it stands in for: left out",
-                     one->name.text);
+      if (std::ranges::any_of(machines,
+                              [&](const auto& key) { return used_machines.contains(key); })) {
+        warnings_.add(section->name.span,
+                      "{} has a machine of the backend that it stands in for: left out",
+                      section->name.text);
         return true;
       }
-      before.merge(own);
+      used_machines.merge(machines);
       return false;
     };
-    shares(way.to);
-    std::erase_if(way.otherwise, shares);
+    drop_if_overlapping(route.backend);
+    std::erase_if(route.fallbacks, drop_if_overlapping);
   }
 
-  /// A group of a backend and those that stand in for it while it has too few servers.
-  std::string with_others(const HaproxyWay& way) {
+  /// Adds a group of the route's backend and its fallbacks, and returns the group's name.
+  std::string add_fallback_group(const HaproxyRoute& route) {
     DraftGroup group;
-    group.members.push_back(group_of(*way.to));
-    for (const HaproxySection* other : way.otherwise) group.members.push_back(group_of(*other));
+    group.members.push_back(group_of(*route.backend));
+    for (const HaproxySection* fallback : route.fallbacks)
+      group.members.push_back(group_of(*fallback));
     std::erase(group.members, "");
-    if (group.members.size() < 2) return group_of(*way.to);
-    const std::vector<std::string> others(group.members.begin() + 1, group.members.end());
-    group.name = draft_.free_name(fmt::format("{}-or-{}", group.members[0], group.members[1]));
+    if (group.members.size() < 2) return group_of(*route.backend);
+    const std::vector<std::string> fallbacks(group.members.begin() + 1, group.members.end());
+    group.name = draft_.unique_name(fmt::format("{}-or-{}", group.members[0], group.members[1]));
     group.policy = "active_active";
-    group.keys = {{"backup", fmt::format("[{}]", fmt::join(others, ", "))},
-                  {"detection", pool_of(*way.to).detection_of_last(way.to->servers.front())}};
+    group.settings = {
+        {"backup", fmt::format("[{}]", fmt::join(fallbacks, ", "))},
+        {"detection",
+         translator_for(*route.backend).format_fallback_detection(route.backend->servers.front())}};
     draft_.groups.push_back(std::move(group));
     return draft_.groups.back().name;
   }
 
-  HaproxyPool pool_of(const HaproxySection& one) {
-    return {file_, one, [this](const std::string& name) { return ways_->backend(name); }, remarks_};
+  BackendTranslator translator_for(const HaproxySection& section) {
+    return {config_, section,
+            [this](const std::string& name) { return router_->find_backend(name); }, warnings_};
   }
 
-  bool takes_writes(const HaproxySection& one) {
-    const Passes passes = pool_of(one).passes(one.servers.front());
-    return passes != Passes::replicas &&
-           (is_database(one) || (passes == Passes::primary && one.settings.tcp));
+  bool accepts_writes(const HaproxySection& section) {
+    const PassingRole passing_role = translator_for(section).passing_role(section.servers.front());
+    return passing_role != PassingRole::replicas &&
+           (is_database(section) ||
+            (passing_role == PassingRole::primary && section.settings.is_tcp_mode));
   }
 
   // ---- Groups
 
-  /// Servers that get requests, backups last. One that is another section of this file stands for
-  /// the group behind that, or for its only member.
-  std::vector<HaproxyMember> members_of(const HaproxySection& one) {
+  /// Returns the servers that receive traffic, backups last. A server that points to another
+  /// section of this file is replaced by that section's group, or by its only server.
+  std::vector<HaproxyMember> members_of(const HaproxySection& section) {
     std::vector<HaproxyMember> members;
-    for (const HaproxyServer& server : one.servers) {
-      if (!server.serves()) {
-        remarks_.add(server.name.place, "no request goes to {}: left out", server.name.text);
+    for (const HaproxyServer& server : section.servers) {
+      if (!server.receives_traffic()) {
+        warnings_.add(server.name.span, "no request goes to {}: left out", server.name.text);
         continue;
       }
-      const HaproxySection* const next = ways_->behind(server);
-      const HaproxySection* const behind = ways_->pool_behind(server);
-      if (next == nullptr || next == &one) {
-        members.push_back({&server, machines_->component_of(one, server)});
-      } else if (behind != nullptr && behind != &one) {
-        const std::string name = member_behind(*behind);
+      const HaproxySection* const listener = router_->listener_at(server);
+      const HaproxySection* const target = router_->backend_behind(server);
+      if (listener == nullptr || listener == &section) {
+        members.push_back({&server, machines_->find_or_add_component(section, server)});
+      } else if (target != nullptr && target != &section) {
+        const std::string name = resolve_member(*target);
         if (!name.empty()) members.push_back({&server, name});
       }
     }
     std::stable_partition(members.begin(), members.end(), [](const HaproxyMember& member) {
-      return !member.server->options.backup;
+      return !member.server->options.is_backup;
     });
     return members;
   }
 
-  /// Empty: they lead in a circle.
-  std::string member_behind(const HaproxySection& one) {
-    const auto serves = [](const HaproxyServer& server) { return server.serves(); };
-    if (std::ranges::count_if(one.servers, serves) == 1) {
-      return machines_->component_of(one, *std::ranges::find_if(one.servers, serves));
+  /// Returns the section's only server, else its group; "" if sections forward in a cycle.
+  std::string resolve_member(const HaproxySection& section) {
+    const auto is_serving = [](const HaproxyServer& server) { return server.receives_traffic(); };
+    if (std::ranges::count_if(section.servers, is_serving) == 1) {
+      return machines_->find_or_add_component(section,
+                                              *std::ranges::find_if(section.servers, is_serving));
     }
-    add_group(one);
-    return group_of(one);
+    add_group(section);
+    return group_of(section);
   }
 
-  /// Empty: it has none, or not yet.
-  std::string group_of(const HaproxySection& one) const {
-    const auto found = group_of_.find(&one);
-    return found == group_of_.end() ? "" : found->second;
+  /// Returns the name of the section's group, or "" if the group has not been added.
+  std::string group_of(const HaproxySection& section) const {
+    const auto found = group_by_section_.find(&section);
+    return found == group_by_section_.end() ? "" : found->second;
   }
 
-  /// Each once; two entries of one machine are one member.
-  std::vector<std::string> names_of(const std::vector<HaproxyMember>& members) {
+  /// Returns the member names without duplicates, and warns if a machine is listed twice.
+  std::vector<std::string> unique_member_names(const std::vector<HaproxyMember>& members) {
     std::vector<std::string> names;
     for (const HaproxyMember& member : members) {
       if (std::ranges::find(names, member.name) == names.end()) {
         names.push_back(member.name);
       } else {
-        remarks_.add(member.server->name.place,
-                     "the section has the machine of {} already: taken for one member",
-                     member.server->name.text);
+        warnings_.add(member.server->name.span,
+                      "the section has the machine of {} already: taken for one member",
+                      member.server->name.text);
       }
     }
     return names;
   }
 
-  /// Who serves: all, the primary of a database, the active one of a service, or the first one,
-  /// which nobody tells what a backup has written meanwhile.
-  enum class Kind : unsigned char { shares, leads, stands_by, hands_over };
+  /// Which members serve: all, a database's elected primary, a service's active node, or the first
+  /// server, which never receives the writes that a backup accepted in its absence.
+  enum class GroupKind : unsigned char {
+    load_balanced,
+    elected_primary,
+    active_standby,
+    primary_with_backup
+  };
 
-  static Kind kind_of(const HaproxySection& one, const HaproxyPool& pool,
-                      const std::vector<HaproxyMember>& members, std::size_t size) {
-    if (size < 2) return Kind::shares;
-    const Passes passes = pool.passes(*members.front().server);
-    const bool is_data = is_database(one);
-    if (passes == Passes::primary) {
-      return is_data || one.settings.tcp ? Kind::leads : Kind::stands_by;
+  static GroupKind classify_group(const HaproxySection& section,
+                                  const BackendTranslator& translator,
+                                  const std::vector<HaproxyMember>& members,
+                                  std::size_t member_count) {
+    if (member_count < 2) return GroupKind::load_balanced;
+    const PassingRole passing_role = translator.passing_role(*members.front().server);
+    const bool is_database_backend = is_database(section);
+    if (passing_role == PassingRole::primary) {
+      return is_database_backend || section.settings.is_tcp_mode ? GroupKind::elected_primary
+                                                                 : GroupKind::active_standby;
     }
-    if (passes == Passes::active) return is_data ? Kind::leads : Kind::stands_by;
-    const auto active = std::ranges::count_if(
-        members, [](const auto& member) { return !member.server->options.backup; });
-    return is_data && active < 2 && !copies_each_write(one, pool) ? Kind::hands_over : Kind::shares;
+    if (passing_role == PassingRole::active)
+      return is_database_backend ? GroupKind::elected_primary : GroupKind::active_standby;
+    const auto active_count = std::ranges::count_if(
+        members, [](const auto& member) { return !member.server->options.is_backup; });
+    return is_database_backend && active_count < 2 && !is_multi_primary(section, translator)
+               ? GroupKind::primary_with_backup
+               : GroupKind::load_balanced;
   }
 
-  static bool overlap(const std::vector<std::string>& some,
-                      const std::vector<std::string>& others) {
-    return std::ranges::any_of(some, [&](const std::string& name) {
-      return std::ranges::find(others, name) != others.end();
-    });
+  static bool have_common_name(const std::vector<std::string>& a,
+                               const std::vector<std::string>& b) {
+    return std::ranges::any_of(
+        a, [&](const std::string& name) { return std::ranges::find(b, name) != b.end(); });
   }
 
-  void add_group(const HaproxySection& one) {
-    if (!group_of_.emplace(&one, "").second) return;
-    const std::vector<HaproxyMember> members = members_of(one);
+  void add_group(const HaproxySection& section) {
+    if (!group_by_section_.emplace(&section, "").second) return;
+    const std::vector<HaproxyMember> members = members_of(section);
     if (members.empty()) {
-      group_of_.erase(&one);
+      group_by_section_.erase(&section);
       return;
     }
     DraftGroup group;
-    group.members = names_of(members);
-    const HaproxyPool pool = pool_of(one);
-    Kind kind = kind_of(one, pool, members, group.members.size());
-    if (kind != Kind::shares) {
-      // A component has one role. Several backends may find the same one of a cluster.
+    group.members = unique_member_names(members);
+    const BackendTranslator translator = translator_for(section);
+    GroupKind kind = classify_group(section, translator, members, group.members.size());
+    if (kind != GroupKind::load_balanced) {
+      // A component can be in only one group with roles, so backends of one cluster share it.
       for (const DraftGroup& other : draft_.groups) {
         const bool has_roles =
             other.policy == "primary_replica" || other.policy == "active_standby";
-        if (!has_roles || !overlap(group.members, other.members)) continue;
+        if (!has_roles || !have_common_name(group.members, other.members)) continue;
         if (group.members == other.members ||
-            (kind != Kind::hands_over &&
+            (kind != GroupKind::primary_with_backup &&
              std::is_permutation(group.members.begin(), group.members.end(), other.members.begin(),
                                  other.members.end()))) {
-          group_of_[&one] = other.name;
+          group_by_section_[&section] = other.name;
           return;
         }
-        kind = Kind::shares;
+        kind = GroupKind::load_balanced;
       }
     }
-    group.name = group_name(one);
-    group_of_[&one] = group.name;
-    const HaproxyChecks checks = pool.checks_of(*members.front().server);
-    if (kind == Kind::leads) lead(one, checks, group);
-    if (kind == Kind::stands_by) stand_by(one, checks, group);
-    if (kind == Kind::hands_over) hand_to_backup(one, pool, members, group);
-    if (kind == Kind::shares) share(one, pool, members, group);
-    if (group.members.size() > 1) pool.tell_of_sessions(members);
+    group.name = unique_group_name(section);
+    group_by_section_[&section] = group.name;
+    const EffectiveCheck effective = translator.effective_check(*members.front().server);
+    if (kind == GroupKind::elected_primary) configure_elected_primary(section, effective, group);
+    if (kind == GroupKind::active_standby) configure_active_standby(section, effective, group);
+    if (kind == GroupKind::primary_with_backup)
+      configure_primary_with_backup(section, translator, members, group);
+    if (kind == GroupKind::load_balanced)
+      configure_load_balanced(section, translator, members, group);
+    if (group.members.size() > 1) translator.warn_of_stuck_sessions(members);
     draft_.groups.push_back(std::move(group));
   }
 
-  /// A member may be called like its group is in the file.
-  std::string group_name(const HaproxySection& one) const {
-    const bool taken = std::ranges::any_of(
-        draft_.components, [&](const auto& it) { return it.name == one.name.text; });
-    return draft_.free_name(taken ? one.name.text + "-servers" : one.name.text);
+  /// Returns the section's name, with "-servers" appended if a component already has that name.
+  std::string unique_group_name(const HaproxySection& section) const {
+    const bool is_taken = std::ranges::any_of(
+        draft_.components, [&](const auto& it) { return it.name == section.name.text; });
+    return draft_.unique_name(is_taken ? section.name.text + "-servers" : section.name.text);
   }
 
-  /// The cluster elects by itself; HAProxy only follows.
-  void lead(const HaproxySection& one, const HaproxyChecks& checks, DraftGroup& group) {
-    const Election& by = election_of(checks);
-    group.comment = fmt::format(
-        "only the primary passes the check: defaults of {} elect the next one", by.name);
+  /// Configures a cluster that elects its own primary, which HAProxy finds by health checks.
+  void configure_elected_primary(const HaproxySection& section, const EffectiveCheck& effective,
+                                 DraftGroup& group) {
+    const ElectionDefaults& election = election_defaults_for(effective);
+    group.comment =
+        fmt::format("only the primary passes the check: defaults of {} elect the next one",
+                    election.product_name);
     group.policy = "primary_replica";
-    group.keys = {{"replication", by.replication},
-                  {"detection", by.detection},
-                  {"takeover", written_duration(by.promotion_s + checks.options->rise *
-                                                                     checks.options->interval_s)}};
-    remarks_.add(
-        one.name.place,
+    group.settings = {{"replication", election.replication},
+                      {"detection", election.detection},
+                      {"takeover", format_exact_duration(election.promotion_s +
+                                                         effective.options->rise *
+                                                             effective.options->interval_s)}};
+    warnings_.add(
+        section.name.span,
         "the checks of {} find the primary of a cluster: how that is elected is not in this file",
-        one.name.text);
+        section.name.text);
   }
 
-  /// Vault, HDFS, YARN and HBase have one that is active.
-  void stand_by(const HaproxySection& one, const HaproxyChecks& checks, DraftGroup& group) {
-    // Hadoop 3.4, `ha.zookeeper.session-timeout.ms`: 10 s.
+  /// Configures a service with one active node, such as Vault, HDFS, YARN or HBase.
+  void configure_active_standby(const HaproxySection& section, const EffectiveCheck& effective,
+                                DraftGroup& group) {
+    // The 10 s are the default of `ha.zookeeper.session-timeout.ms` in Hadoop 3.4.
     group.comment = "only the active one passes the check: after 10 s, a default, another one is";
     group.policy = "active_standby";
-    group.keys = {
-        {"detection", "{delay: {down: 10s}}"},
-        {"takeover", written_duration(checks.options->rise * checks.options->interval_s)}};
-    remarks_.add(one.name.place,
-                 "the checks of {} find the one member that is active: how that is chosen is not "
-                 "in this file",
-                 one.name.text);
+    group.settings = {{"detection", "{delay: {down: 10s}}"},
+                      {"takeover", format_exact_duration(effective.options->rise *
+                                                         effective.options->interval_s)}};
+    warnings_.add(section.name.span,
+                  "the checks of {} find the one member that is active: how that is chosen is not "
+                  "in this file",
+                  section.name.text);
   }
 
-  /// If nobody copies them back, the first one never gets the writes that a backup takes.
-  void hand_to_backup(const HaproxySection& one, const HaproxyPool& pool,
-                      const std::vector<HaproxyMember>& members, DraftGroup& group) {
+  /// Configures a database with `backup` servers. Writes that a backup accepts count as lost.
+  void configure_primary_with_backup(const HaproxySection& section,
+                                     const BackendTranslator& translator,
+                                     const std::vector<HaproxyMember>& members, DraftGroup& group) {
     group.policy = "primary_replica";
-    group.keys = {{"replication", "{lag: 100ms}"},
-                  {"promotion", "none"},
-                  {"failback", "automatic"},
-                  {"detection", pool.detection(members)}};
-    DraftGroup other = group;
-    other.policy = "active_active";
-    other.keys = pool.keys(members, group.members);
-    remarks_.add(one.name.place,
-                 "does the first server of {} get what a backup has written meanwhile? Here it is "
-                 "lost",
-                 one.name.text, fmt::format("write {} in the topology", other.line()));
+    group.settings = {{"replication", "{lag: 100ms}"},
+                      {"promotion", "none"},
+                      {"failback", "automatic"},
+                      {"detection", translator.format_detection(members)}};
+    DraftGroup alternative = group;
+    alternative.policy = "active_active";
+    alternative.settings = translator.group_settings(members, group.members);
+    warnings_.add(section.name.span,
+                  "does the first server of {} get what a backup has written meanwhile? Here it is "
+                  "lost",
+                  section.name.text,
+                  fmt::format("write {} in the topology", alternative.to_inline_yaml()));
   }
 
-  void share(const HaproxySection& one, const HaproxyPool& pool,
-             const std::vector<HaproxyMember>& members, DraftGroup& group) {
+  void configure_load_balanced(const HaproxySection& section, const BackendTranslator& translator,
+                               const std::vector<HaproxyMember>& members, DraftGroup& group) {
     group.policy = "active_active";
-    if (group.members.size() < 2) return;  // nothing to choose from
-    std::set<std::string> active;
+    if (group.members.size() < 2) return;  // a single member needs no balancing settings
+    std::set<std::string> active_members;
     for (const HaproxyMember& member : members) {
-      if (!member.server->options.backup) active.insert(member.name);
+      if (!member.server->options.is_backup) active_members.insert(member.name);
     }
-    const auto asked = static_cast<std::size_t>(ways_->enough(one));
-    const std::size_t need = std::min(asked, active.size());
-    if (need > 1) group.keys.emplace_back("need", std::to_string(need));
-    if (asked > std::max<std::size_t>(1, need)) {
-      remarks_.add(one.name.place,
-                   "a rule asks for more servers than {} has: taken for all of them",
-                   one.name.text);
+    const auto requested = static_cast<std::size_t>(router_->min_servers(section));
+    const std::size_t min_healthy = std::min(requested, active_members.size());
+    if (min_healthy > 1) group.settings.emplace_back("need", std::to_string(min_healthy));
+    if (requested > std::max<std::size_t>(1, min_healthy)) {
+      warnings_.add(section.name.span,
+                    "a rule asks for more servers than {} has: taken for all of them",
+                    section.name.text);
     }
-    for (auto& key : pool.keys(members, group.members)) group.keys.push_back(std::move(key));
-    if (pool.passes(*members.front().server) == Passes::replicas) {
-      remarks_.add(one.name.place,
-                   "only replicas pass the checks of {}: here the primary serves, too",
-                   one.name.text);
+    for (auto& setting : translator.group_settings(members, group.members))
+      group.settings.push_back(std::move(setting));
+    if (translator.passing_role(*members.front().server) == PassingRole::replicas) {
+      warnings_.add(section.name.span,
+                    "only replicas pass the checks of {}: here the primary serves, too",
+                    section.name.text);
     }
   }
 
-  Source source_;
+  SourceText source_;
   Diagnostics diagnostics_;
-  Remarks remarks_;
-  HaproxyFile file_;
-  std::optional<HaproxyWays> ways_;
-  std::optional<HaproxyMachines> machines_;
-  std::map<const HaproxySection*, std::string> group_of_;
+  GroupedWarnings warnings_;
+  HaproxyConfig config_;
+  std::optional<HaproxyRouter> router_;
+  std::optional<MachineMapper> machines_;
+  std::map<const HaproxySection*, std::string> group_by_section_;
   Draft draft_;
-  bool is_empty_ = false;  ///< warnings may say why
+  bool has_no_routes_ = false;  ///< if true, the warnings are kept: they may explain the error
 };
 
 }  // namespace
 
-Imported import_haproxy(Source source) { return Importer(std::move(source)).import(); }
+ImportResult import_haproxy(SourceText source) {
+  return HaproxyImporter(std::move(source)).import();
+}
 
 }  // namespace nines

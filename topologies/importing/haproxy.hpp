@@ -1,10 +1,10 @@
-// From haproxy.cfg to a topology.
+// Converts a haproxy.cfg to a topology.
 #pragma once
 
 #include "topologies/importing/import.hpp"
 
 namespace nines {
 
-Imported import_haproxy(Source source);
+ImportResult import_haproxy(SourceText source);
 
 }  // namespace nines

@@ -1,39 +1,39 @@
-// What the health checks of a haproxy.cfg ask, and which servers pass them.
+// HAProxy health checks: what a check requests, and which members of a cluster pass it.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "topologies/importing/haproxy_words.hpp"
+#include "topologies/importing/haproxy_lexer.hpp"
 
 namespace nines {
 
-/// `option httpchk` and its like, with the rules of `http-check` and `tcp-check`.
+/// A health check: `option httpchk` or a similar option, plus `http-check` or `tcp-check` rules.
 struct HaproxyCheck {
-  /// connection: also where no option is given. tls: `ssl-hello-chk`.
-  enum class By : unsigned char { connection, tcp, tls, http, protocol, database };
-  By by = By::connection;
-  std::string option;  ///< the word after `option`; empty: none is given
-  std::string path;    ///< by HTTP; else empty
-  std::string port;    ///< `http-check connect port`
-  std::string sent;    ///< by `tcp-check`, in lower case and without blanks
-  struct Expected {
-    bool denied = false;  ///< "!"
-    bool status = false;  ///< by its code, not by its text
-    std::string text;     ///< in small letters, without blanks and quotes
+  /// `connection`, the default, only opens a TCP connection. `tls` is `option ssl-hello-chk`.
+  enum class Method : unsigned char { connection, tcp, tls, http, protocol, database };
+  Method method = Method::connection;
+  std::string option;     ///< the token after `option`, such as "httpchk"; empty: none
+  std::string path;       ///< request path of an HTTP check, else empty
+  std::string port;       ///< from `http-check connect port`; empty: not set
+  std::string sent_text;  ///< data of the `tcp-check send` rules, in lower case and without blanks
+  struct ExpectRule {
+    bool is_negated = false;      ///< the rule has a "!"
+    bool is_status_code = false;  ///< matches the HTTP status code instead of the response text
+    std::string pattern;          ///< in lower case, without blanks and quotes
   };
-  std::vector<Expected> expected;
-  bool connects = false;  ///< a rule says how
-  bool over_tls = false;  ///< by such a rule
+  std::vector<ExpectRule> expect_rules;
+  bool has_connect_rule = false;
+  bool connects_over_tls = false;  ///< a `connect` rule has the `ssl` option
 
-  /// `option NAME …`, of which the name stands at a place of the line. False: it is no check.
-  bool take_option(const ConfigLine& line, std::size_t at);
-  /// `http-check …` and `tcp-check …`.
-  void take_rule(const ConfigLine& line);
-  /// Returns whether HAProxy applies a rule: only under the option of its kind (HAProxy 2.6).
-  bool applies(const ConfigLine& rule) const;
+  /// Parses `option NAME …`, where NAME is `line[name_index]`. Returns false if NAME is no check.
+  bool parse_option(const ConfigLine& line, std::size_t name_index);
+  /// Parses an `http-check …` or `tcp-check …` directive.
+  void parse_rule(const ConfigLine& line);
+  /// True if HAProxy 2.6 applies `rule`: `http-check` needs an HTTP check, `tcp-check` a TCP check.
+  bool accepts_rule(const ConfigLine& rule) const;
 
-  /// other: a product that is no database, such as Vault or a mail server.
+  /// The software being checked. `other` is not a database: Vault or a mail server, for example.
   enum class Product : unsigned char {
     unknown,
     postgresql,
@@ -44,14 +44,14 @@ struct HaproxyCheck {
     sql_server,
     other
   };
-  /// Returns the product that the check is written for.
+  /// Guesses which product the check is written for, from its option, path and expected response.
   Product product() const;
 
-  /// Which members of a cluster pass. active: the only one that works, of a service; primary: the
-  /// one that takes the writes, of a database.
-  enum class Passes : unsigned char { all, primary, active, replicas };
-  /// `port`: where the servers are checked, if not where they serve.
-  Passes passes(const std::string& port) const;
+  /// The members of a cluster that pass the check. `primary` is the database member that accepts
+  /// writes; `active` is the one serving node of any other service.
+  enum class PassingRole : unsigned char { all, primary, active, replicas };
+  /// Returns which members pass. `checked_port` is the server's `port` option, or empty.
+  PassingRole passing_role(const std::string& checked_port) const;
 };
 
 }  // namespace nines

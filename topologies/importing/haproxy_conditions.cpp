@@ -1,4 +1,4 @@
-// Configuration Manual 2.6, section 2.4, "Conditional blocks".
+// The syntax is that of HAProxy's Configuration Manual 2.6, section 2.4, "Conditional blocks".
 #include "topologies/importing/haproxy_conditions.hpp"
 
 #include <algorithm>
@@ -10,118 +10,121 @@
 namespace nines {
 namespace {
 
-/// A value, and whether it is the same wherever the file is read.
-struct Answer {
-  bool holds = false;
-  bool sure = true;
+/// The result of a condition. It is not certain if it depends on HAProxy's build or environment.
+struct ConditionValue {
+  bool is_true = false;
+  bool is_certain = true;
 };
 
-Answer denied(Answer a) { return {!a.holds, a.sure}; }
-Answer both(Answer a, Answer b) {
-  if ((a.sure && !a.holds) || (b.sure && !b.holds)) return {false, true};
-  return {a.holds && b.holds, a.sure && b.sure};
+ConditionValue logical_not(ConditionValue a) { return {!a.is_true, a.is_certain}; }
+ConditionValue logical_and(ConditionValue a, ConditionValue b) {
+  if ((a.is_certain && !a.is_true) || (b.is_certain && !b.is_true)) return {false, true};
+  return {a.is_true && b.is_true, a.is_certain && b.is_certain};
 }
-Answer either(Answer a, Answer b) { return denied(both(denied(a), denied(b))); }
+ConditionValue logical_or(ConditionValue a, ConditionValue b) {
+  return logical_not(logical_and(logical_not(a), logical_not(b)));
+}
 
-class Expression {
+class ConditionParser {
  public:
-  Expression(std::string text, bool has_variable)
+  ConditionParser(std::string text, bool has_variable)
       : text_(std::move(text)), has_variable_(has_variable) {}
 
-  /// An empty condition does not hold.
-  Answer value() {
+  /// Evaluates the whole condition. An empty condition is false.
+  ConditionValue evaluate() {
     if (text_.empty()) return {false, !has_variable_};
-    return any_of();
+    return parse_or();
   }
 
  private:
-  bool take(std::string_view sign) {
-    while (at_ < text_.size() && text_[at_] == ' ') ++at_;
-    if (std::string_view(text_).substr(at_, sign.size()) != sign) return false;
-    at_ += sign.size();
+  bool consume(std::string_view symbol) {
+    while (pos_ < text_.size() && text_[pos_] == ' ') ++pos_;
+    if (std::string_view(text_).substr(pos_, symbol.size()) != symbol) return false;
+    pos_ += symbol.size();
     return true;
   }
 
-  Answer any_of() {
-    Answer answer = all_of();
-    while (take("||")) answer = either(answer, all_of());
-    return answer;
+  ConditionValue parse_or() {
+    ConditionValue result = parse_and();
+    while (consume("||")) result = logical_or(result, parse_and());
+    return result;
   }
 
-  Answer all_of() {
-    Answer answer = one();
-    while (take("&&")) answer = both(answer, one());
-    return answer;
+  ConditionValue parse_and() {
+    ConditionValue result = parse_unary();
+    while (consume("&&")) result = logical_and(result, parse_unary());
+    return result;
   }
 
-  Answer one() {
-    constexpr int kMostNested = 100;
-    if (++depth_ > kMostNested) at_ = text_.size();
-    Answer answer;
-    if (take("!")) {
-      answer = denied(one());
-    } else if (take("(")) {
-      answer = any_of();
-      take(")");
+  ConditionValue parse_unary() {
+    constexpr int kMaxDepth = 100;
+    if (++depth_ > kMaxDepth) pos_ = text_.size();
+    ConditionValue result;
+    if (consume("!")) {
+      result = logical_not(parse_unary());
+    } else if (consume("(")) {
+      result = parse_or();
+      consume(")");
     } else {
-      answer = word();
+      result = parse_atom();
     }
     --depth_;
-    return answer;
+    return result;
   }
 
-  Answer word() {
-    const std::size_t end = std::min(text_.find_first_of(" ()&|!", at_), text_.size());
-    const std::string_view name = std::string_view(text_).substr(at_, end - at_);
-    at_ = end;
+  ConditionValue parse_atom() {
+    const std::size_t end = std::min(text_.find_first_of(" ()&|!", pos_), text_.size());
+    const std::string_view name = std::string_view(text_).substr(pos_, end - pos_);
+    pos_ = end;
     long number = 0;
-    const auto [rest, problem] = std::from_chars(name.data(), name.data() + name.size(), number);
-    if (problem == std::errc() && rest == name.data() + name.size()) return {number != 0, true};
-    if (at_ >= text_.size() || text_[at_] != '(') return {!name.empty(), false};
-    const std::size_t close = std::min(text_.find(')', at_), text_.size());
-    const std::string_view inside = std::string_view(text_).substr(at_ + 1, close - at_ - 1);
-    at_ = std::min(close + 1, text_.size());
-    return predicate(name, inside);
+    const auto [parsed_end, error] =
+        std::from_chars(name.data(), name.data() + name.size(), number);
+    if (error == std::errc() && parsed_end == name.data() + name.size()) return {number != 0, true};
+    if (pos_ >= text_.size() || text_[pos_] != '(') return {!name.empty(), false};
+    const std::size_t close = std::min(text_.find(')', pos_), text_.size());
+    const std::string_view arguments = std::string_view(text_).substr(pos_ + 1, close - pos_ - 1);
+    pos_ = std::min(close + 1, text_.size());
+    return evaluate_predicate(name, arguments);
   }
 
-  /// Taken for true is what holds in most places: a usual build of a version that is new enough,
-  /// started as its package does, without variables of one's own.
-  Answer predicate(std::string_view name, std::string_view inside) const {
+  /// Evaluates a predicate such as `defined(X)` for a typical installation: a standard build of a
+  /// recent version, with no environment variables other than HAPROXY_*.
+  ConditionValue evaluate_predicate(std::string_view name, std::string_view arguments) const {
     if (name == "streq" || name == "strneq") {
-      const std::size_t comma = std::min(inside.find(','), inside.size());
+      const std::size_t comma = std::min(arguments.find(','), arguments.size());
       const bool equal =
-          comma < inside.size() && inside.substr(0, comma) == inside.substr(comma + 1);
+          comma < arguments.size() && arguments.substr(0, comma) == arguments.substr(comma + 1);
       return {equal == (name == "streq"), !has_variable_};
     }
-    if (name == "defined") return {inside.substr(0, 8) == "HAPROXY_", false};
+    if (name == "defined") return {arguments.substr(0, 8) == "HAPROXY_", false};
     return {name != "version_before" && name != "openssl_version_before", false};
   }
 
   std::string text_;
   bool has_variable_;
-  std::size_t at_ = 0;
+  std::size_t pos_ = 0;
   int depth_ = 0;
 };
 
 }  // namespace
 
-HaproxyCondition haproxy_condition(const ConfigLine& line) {
+HaproxyCondition evaluate_haproxy_condition(const ConfigLine& line) {
   std::string text;
-  std::string shown;
+  std::string display_text;
   bool has_variable = false;
   for (std::size_t i = 1; i < line.size(); ++i) {
-    std::string word = line[i].text;
-    shown += (i > 1 ? " " : "") + word;
-    if (!line[i].variable.empty()) {  // nobody has set it
+    std::string token = line[i].text;
+    display_text += (i > 1 ? " " : "") + token;
+    if (!line[i].unset_variable.empty()) {  // treat the variable as unset
       has_variable = true;
-      word.erase(word.find(line[i].variable), line[i].variable.size());
+      token.erase(token.find(line[i].unset_variable), line[i].unset_variable.size());
     }
-    if (!word.empty()) text += (text.empty() ? "" : " ") + word;
+    if (!token.empty()) text += (text.empty() ? "" : " ") + token;
   }
-  const Answer answer = Expression(text, has_variable).value();
-  if (answer.sure) return {answer.holds, {}};
-  return {answer.holds,
-          fmt::format("'{}' is taken for {}", shown, answer.holds ? "true" : "false")};
+  const ConditionValue result = ConditionParser(text, has_variable).evaluate();
+  if (result.is_certain) return {result.is_true, {}};
+  return {result.is_true,
+          fmt::format("'{}' is taken for {}", display_text, result.is_true ? "true" : "false")};
 }
 
 }  // namespace nines

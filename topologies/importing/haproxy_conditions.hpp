@@ -1,17 +1,17 @@
-// Conditions of a haproxy.cfg: `.if feature(OPENSSL) && !defined(TEST)`.
+// Evaluates the conditional blocks of a haproxy.cfg: `.if feature(OPENSSL) && !defined(TEST)`.
 #pragma once
 
-#include "topologies/importing/haproxy_words.hpp"
+#include "topologies/importing/haproxy_lexer.hpp"
 
 namespace nines {
 
 struct HaproxyCondition {
-  bool holds = false;
-  /// Why, where it hangs on what only the running HAProxy knows: a sentence; empty: it does not.
-  std::string taken;
+  bool is_true = false;
+  /// A warning if the result is a guess about HAProxy's build or environment; otherwise empty.
+  std::string assumption;
 };
 
-/// Of a line that begins with `.if` or `.elif`.
-HaproxyCondition haproxy_condition(const ConfigLine& line);
+/// Evaluates the condition of a `.if` or `.elif` line.
+HaproxyCondition evaluate_haproxy_condition(const ConfigLine& line);
 
 }  // namespace nines

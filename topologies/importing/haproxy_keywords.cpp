@@ -1,4 +1,4 @@
-// Configuration Manuals 1.4 to 3.4, chapters 3, 4.1 and 5.2.
+// The keywords are from HAProxy's Configuration Manuals 1.4 to 3.4, sections 3, 4.1 and 5.2.
 #include "topologies/importing/haproxy_keywords.hpp"
 
 #include <functional>
@@ -9,17 +9,17 @@
 namespace nines {
 namespace {
 
-using WordSet = std::set<std::string, std::less<>>;
+using KeywordSet = std::set<std::string, std::less<>>;
 
-WordSet words_of(const std::string& text) {
-  std::istringstream words(text);
-  return {std::istream_iterator<std::string>(words), {}};
+KeywordSet split_keywords(const std::string& text) {
+  std::istringstream stream(text);
+  return {std::istream_iterator<std::string>(stream), {}};
 }
 
 }  // namespace
 
-bool is_harmless_keyword(const std::string& word) {
-  static const WordSet words = words_of(
+bool is_ignored_directive(const std::string& keyword) {
+  static const KeywordSet keywords = split_keywords(
       "acl-file backlog be-unpublished bind-process block capture clitcpka-cnt clitcpka-idle "
       "clitcpka-intvl clitimeout compression crt declare description email-alert error-log-format "
       "errorfile errorfiles errorloc errorloc302 errorloc303 external-check filter "
@@ -32,32 +32,32 @@ bool is_harmless_keyword(const std::string& word) {
       "reqtarpit rspadd rspdel rspdeny rspidel rspideny rspirep rsprep server-state-file-name "
       "source srvtcpka-cnt srvtcpka-idle srvtcpka-intvl stats stick-table tcp-request tcp-response "
       "transparent unique-id-format unique-id-header use-server");
-  return words.contains(word);
+  return keywords.contains(keyword);
 }
 
-AllowedSections sections_of_keyword(const std::string& keyword) {
-  static const WordSet of_backends = words_of(
+AllowedSections allowed_sections(const std::string& keyword) {
+  static const KeywordSet backend_directives = split_keywords(
       "balance contimeout cookie default-server hash-type http-check persist redispatch retries "
       "retry-on srvtimeout tcp-check");
-  static const WordSet options_of_backends = words_of(
+  static const KeywordSet backend_options = split_keywords(
       "allbackups external-check httpchk ldap-check mysql-check pgsql-check redis-check redispatch "
       "smtpchk spop-check ssl-hello-chk tcp-check");
-  static const WordSet timeouts_of_backends = words_of("check connect server tunnel");
-  static const WordSet of_backends_alone =
-      words_of("appsession dispatch server server-template stick");
-  const std::string second = keyword.substr(keyword.find(' ') + 1);
-  if (of_backends.contains(keyword) ||
-      (keyword.starts_with("option ") && options_of_backends.contains(second)) ||
-      (keyword.starts_with("timeout ") && timeouts_of_backends.contains(second))) {
+  static const KeywordSet backend_timeouts = split_keywords("check connect server tunnel");
+  static const KeywordSet backend_only_directives =
+      split_keywords("appsession dispatch server server-template stick");
+  const std::string second_token = keyword.substr(keyword.find(' ') + 1);
+  if (backend_directives.contains(keyword) ||
+      (keyword.starts_with("option ") && backend_options.contains(second_token)) ||
+      (keyword.starts_with("timeout ") && backend_timeouts.contains(second_token))) {
     return {.frontend = false};
   }
-  if (of_backends_alone.contains(keyword)) return {.defaults = false, .frontend = false};
+  if (backend_only_directives.contains(keyword)) return {.defaults = false, .frontend = false};
   if (keyword == "bind" || keyword == "use_backend") return {.defaults = false, .backend = false};
   return {.backend = keyword != "default_backend"};
 }
 
-int values_of_harmless_option(const std::string& word) {
-  static const WordSet none = words_of(
+int ignored_option_arity(const std::string& keyword) {
+  static const KeywordSet no_argument = split_keywords(
       "allow-0rtt check-reuse-pool check-send-proxy check-sni-auto check-via-socks4 force-sslv3 "
       "force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 no-agent-check no-check-reuse-pool "
       "no-check-send-proxy no-check-sni-auto no-renegotiate no-send-proxy no-send-proxy-v2 "
@@ -65,8 +65,8 @@ int values_of_harmless_option(const std::string& word) {
       "no-tls-tickets no-tlsv10 no-tlsv11 no-tlsv12 no-tlsv13 no-verifyhost non-stick renegotiate "
       "send-proxy send-proxy-v2 send-proxy-v2-ssl send-proxy-v2-ssl-cn sni-auto ssl-reuse stick "
       "strict-maxconn tfo tls-tickets");
-  // `slowstart` matters only to members that are nearly full, and capacities are in no such file.
-  static const WordSet one = words_of(
+  // `slowstart` is ignored: it matters only near capacity, which a haproxy.cfg does not state.
+  static const KeywordSet one_argument = split_keywords(
       "agent-addr agent-inter agent-port agent-send alpn ca-file cc check-alpn "
       "check-pool-conn-name check-proto check-sni ciphers ciphersuites client-sigalgs crl-file crt "
       "curves guid hash-key id idle-ping init-addr init-state interface ktls log-bufsize log-proto "
@@ -74,16 +74,16 @@ int values_of_harmless_option(const std::string& word) {
       "pool-max-conn pool-purge-delay proto proxy-v2-options quic-cc-algo redir resolve-net "
       "resolve-opts resolve-prefer resolvers shard sigalgs slowstart sni socks4 source ssl-max-ver "
       "ssl-min-ver tcp-md5sig tcp-ut usesrc verify verifyhost ws");
-  return none.contains(word) ? 0 : one.contains(word) ? 1 : -1;
+  return no_argument.contains(keyword) ? 0 : one_argument.contains(keyword) ? 1 : -1;
 }
 
-bool is_other_section(const std::string& word) {
-  static const WordSet words = words_of(
+bool is_ignored_section(const std::string& keyword) {
+  static const KeywordSet keywords = split_keywords(
       "acme backends cache crt-list crt-store fcgi-app global http-errors log-forward log-profile "
       "mailers namespace_list peers program resolvers ring spoe-agent spoe-group spoe-message "
       "traces "
       "userlist");
-  return words.contains(word);
+  return keywords.contains(keyword);
 }
 
 }  // namespace nines

@@ -1,25 +1,25 @@
-// Keywords of a haproxy.cfg that say nothing of who serves or when a failure is noticed.
+// Tables of HAProxy keywords: the ones that the importer ignores, and where the others are allowed.
 #pragma once
 
 #include <string>
 
 namespace nines {
 
-/// A keyword of `defaults`, `frontend`, `listen` or `backend`.
-bool is_harmless_keyword(const std::string& word);
-/// Of a `server` line: how many values the option takes; -1: it is not known.
-int values_of_harmless_option(const std::string& word);
-/// A section that passes no requests on.
-bool is_other_section(const std::string& word);
+/// True for a known directive that does not affect availability, such as `log`.
+bool is_ignored_directive(const std::string& keyword);
+/// Returns the number of arguments of a `server` option that the importer ignores; -1 if unknown.
+int ignored_option_arity(const std::string& keyword);
+/// True for a section type that carries no traffic, such as `global` or `peers`.
+bool is_ignored_section(const std::string& keyword);
 
-/// Where a keyword may stand. A `listen` section takes all.
+/// The section types in which a directive may appear. A `listen` section allows every directive.
 struct AllowedSections {
   bool defaults = true;
   bool frontend = true;
   bool backend = true;
 };
-/// Covers the keywords that the import uses, such as "balance" or "option httpchk" (Configuration
-/// Manual 2.6, section 4.1). Others are allowed everywhere.
-AllowedSections sections_of_keyword(const std::string& keyword);
+/// Returns where a directive such as "balance" or "option httpchk" may appear (Configuration Manual
+/// 2.6, section 4.1). A directive that the importer does not use is allowed everywhere.
+AllowedSections allowed_sections(const std::string& keyword);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Which servers of a haproxy.cfg are one machine, and which are processes that share one.
+// Maps the servers of a haproxy.cfg to components: whole machines, or processes that share a host.
 #pragma once
 
 #include <map>
@@ -6,35 +6,36 @@
 #include <string>
 
 #include "topologies/importing/draft.hpp"
-#include "topologies/importing/haproxy_ways.hpp"
+#include "topologies/importing/haproxy_routes.hpp"
 
 namespace nines {
 
-class HaproxyMachines {
+class MachineMapper {
  public:
-  /// Adds components and domains to the draft.
-  HaproxyMachines(const std::vector<HaproxySection>& sections, const HaproxyWays& ways,
-                  Draft& draft, Remarks& remarks);
+  /// The mapper adds components and domains to `draft`, which must outlive it.
+  MachineMapper(const std::vector<HaproxySection>& sections, const HaproxyRouter& router,
+                Draft& draft, GroupedWarnings& warnings);
 
-  /// The domain of HAProxy itself; empty: nothing else runs there.
-  const std::string& own() const { return own_; }
-  /// The name of the component that a server is.
-  std::string component_of(const HaproxySection& one, const HaproxyServer& server);
-  /// Equal for servers that are one component.
-  std::string key_of(const HaproxyServer& server) const;
+  /// Returns the failure domain of HAProxy's machine; empty if no server runs on that machine.
+  const std::string& haproxy_domain() const { return haproxy_domain_; }
+  /// Returns the name of the component for `server`, and adds it to the draft on first use.
+  std::string find_or_add_component(const HaproxySection& section, const HaproxyServer& server);
+  /// Returns a key that is equal for `server` lines that describe the same component.
+  std::string component_key(const HaproxyServer& server) const;
 
  private:
-  std::string domain_of(const std::string& host);
+  std::string find_or_add_domain(const std::string& host);
 
   Draft& draft_;
-  Remarks& remarks_;
-  std::string own_;
-  std::set<std::string> shared_;                  ///< machines with several processes
-  std::map<std::string, std::string> component_;  ///< by machine, or process
-  std::map<std::string, std::string> domain_;     ///< by machine
+  GroupedWarnings& warnings_;
+  std::string haproxy_domain_;
+  /// Hosts that run several processes; "" is HAProxy's own.
+  std::set<std::string> shared_machines_;
+  std::map<std::string, std::string> component_by_key_;  ///< component name by `component_key`
+  std::map<std::string, std::string> domain_by_machine_;
 };
 
-/// By the port that its clients, or its servers, use.
-bool is_database(const HaproxySection& one);
+/// True if the section's health check or server ports indicate a database.
+bool is_database(const HaproxySection& section);
 
 }  // namespace nines

@@ -13,9 +13,9 @@
 namespace nines {
 namespace {
 
-/// "$NAME" and "${NAME}" are read in addresses, also without quotes (section 4.2, `server`): the
-/// name stands for what is there.
-std::string with_names(std::string text) {
+/// Replaces "$NAME" and "${NAME}" with NAME, which then identifies the host. HAProxy expands
+/// variables in addresses even without quotes (Manual 2.6, section 4.2, `server`).
+std::string strip_variable_syntax(std::string text) {
   for (std::size_t at = text.find('$'); at != std::string::npos; at = text.find('$', at + 1)) {
     const bool in_braces = text.substr(at + 1, 1) == "{";
     const std::size_t begin = at + (in_braces ? 2 : 1);
@@ -27,7 +27,7 @@ std::string with_names(std::string text) {
     if (end == begin || (in_braces && text.substr(end, 1) != "}")) continue;
     const std::string name = text.substr(begin, end - begin);
     const std::size_t after = end + (in_braces ? 1 : 0);
-    // "[$NAME]:80" is an address of IPv6.
+    // "[$NAME]:80" is an IPv6 address, so drop the brackets too.
     const bool in_brackets = at > 0 && text[at - 1] == '[' && text.substr(after, 1) == "]";
     text.replace(at - (in_brackets ? 1 : 0), after - at + (in_brackets ? 2 : 0), name);
   }
@@ -40,20 +40,20 @@ int to_int(std::string_view text) {
   return value;
 }
 
-/// "3" and "1-3" are three places.
-int places_in(const std::string& text) {
+/// Returns the number of servers in a `server-template` range: 3 for both "3" and "1-3".
+int template_server_count(const std::string& text) {
   const std::size_t dash = text.find('-');
   const int count = dash == std::string::npos
                         ? to_int(text)
                         : to_int(std::string_view(text).substr(dash + 1)) - to_int(text) + 1;
-  constexpr int kMost = 1000;
-  return std::clamp(count, 1, kMost);
+  constexpr int kMaxServers = 1000;
+  return std::clamp(count, 1, kMaxServers);
 }
 
 }  // namespace
 
-HaproxyAddress HaproxyAddress::of(const ConfigWord& word) {
-  std::string text = with_names(word.text);
+HaproxyAddress HaproxyAddress::parse(const ConfigToken& token) {
+  std::string text = strip_variable_syntax(token.text);
   if (text.rfind("abns", 0) == 0 || text.rfind("unix@", 0) == 0) return {text, ""};
   if (text.rfind('/', 0) == 0) return {"unix@" + text, ""};
   if (const std::size_t at = text.find('@'); at != std::string::npos) text = text.substr(at + 1);
@@ -66,7 +66,7 @@ bool HaproxyAddress::is_socket() const {
   return host.rfind("abns", 0) == 0 || host.rfind("unix@", 0) == 0;
 }
 
-bool HaproxyAddress::is_any() const {
+bool HaproxyAddress::is_wildcard() const {
   return host.empty() || host == "*" || host == "0.0.0.0" || host == "::" || host == "[::]" ||
          host == "0";
 }
@@ -77,91 +77,96 @@ bool HaproxyAddress::is_local() const {
 }
 
 bool HaproxyAddress::is_masked() const {
-  int labels = 0;
-  bool masked = false;
-  for (std::size_t from = 0; from <= host.size(); ++labels) {
+  int octet_count = 0;
+  bool has_masked_octet = false;
+  for (std::size_t from = 0; from <= host.size(); ++octet_count) {
     const std::size_t dot = std::min(host.find('.', from), host.size());
-    const std::string label = host.substr(from, dot - from);
-    const bool hidden = !label.empty() && label.find_first_not_of("xX*?") == std::string::npos;
-    if (!hidden && (label.empty() || label.find_first_not_of("0123456789") != std::string::npos)) {
+    const std::string octet = host.substr(from, dot - from);
+    const bool is_masked_octet =
+        !octet.empty() && octet.find_first_not_of("xX*?") == std::string::npos;
+    if (!is_masked_octet &&
+        (octet.empty() || octet.find_first_not_of("0123456789") != std::string::npos)) {
       return false;
     }
-    masked = masked || hidden;
+    has_masked_octet = has_masked_octet || is_masked_octet;
     from = dot + 1;
   }
-  constexpr int kLabels = 4;
-  return masked && labels == kLabels;
+  constexpr int kIpv4Octets = 4;
+  return has_masked_octet && octet_count == kIpv4Octets;
 }
 
-// ---- Options
+// ---- Server options
 
-bool HaproxyServerOptions::read_flag(const std::string& word) {
-  const bool off = word.rfind("no-", 0) == 0;
-  const std::string name = off ? word.substr(3) : word;
+bool HaproxyServerOptions::parse_flag(const std::string& token) {
+  const bool is_negated = token.rfind("no-", 0) == 0;
+  const std::string name = is_negated ? token.substr(3) : token;
   if (name == "check") {
-    check = !off;
+    has_check = !is_negated;
   } else if (name == "backup") {
-    backup = !off;
+    is_backup = !is_negated;
   } else if (name == "ssl") {
-    ssl = !off;
+    ssl = !is_negated;
   } else if (name == "check-ssl") {
-    check_ssl = !off;
-  } else if (word == "disabled" || word == "enabled") {
-    disabled = word == "disabled";
+    check_ssl = !is_negated;
+  } else if (token == "disabled" || token == "enabled") {
+    disabled = token == "disabled";
   } else {
     return false;
   }
   return true;
 }
 
-bool HaproxyServerOptions::read_value(const ConfigLine& line, std::size_t at,
-                                      HaproxyValues& values) {
+bool HaproxyServerOptions::parse_valued_option(const ConfigLine& line, std::size_t value_index,
+                                               HaproxyValueParser& value_parser) {
   using Options = HaproxyServerOptions;
-  static const std::map<std::string_view, std::pair<int Options::*, int>> kNumbers{
+  static const std::map<std::string_view, std::pair<int Options::*, int>> kIntegerOptions{
       {"fall", {&Options::fall, 1}},
       {"rise", {&Options::rise, 1}},
       {"weight", {&Options::weight, 0}},
-      {"error-limit", {&Options::error_limit, 1}}};  // each with the least that it may be
-  static const std::map<std::string_view, std::string Options::*> kTexts{
-      {"observe", &Options::observes},          {"on-error", &Options::on_error},
-      {"port", &Options::check_port},           {"addr", &Options::check_address},
-      {"healthcheck", &Options::check_section}, {"track", &Options::tracks}};
-  const std::string& word = line[at - 1].text;
-  const std::string value = line.size() > at ? line[at].text : "";
-  if (const auto number = kNumbers.find(word); number != kNumbers.end()) {
+      {"error-limit", {&Options::error_limit, 1}}};  // the numbers are the minimum values
+  static const std::map<std::string_view, std::string Options::*> kStringOptions{
+      {"observe", &Options::observe_layer},
+      {"on-error", &Options::on_error},
+      {"port", &Options::check_port},
+      {"addr", &Options::check_address},
+      {"healthcheck", &Options::healthcheck_name},
+      {"track", &Options::tracked_server}};
+  const std::string& token = line[value_index - 1].text;
+  const std::string value = line.size() > value_index ? line[value_index].text : "";
+  if (const auto number = kIntegerOptions.find(token); number != kIntegerOptions.end()) {
     int& option = this->*number->second.first;
-    option = values.number(line, at, number->second.second).value_or(option);
-  } else if (const auto text = kTexts.find(word); text != kTexts.end()) {
+    option = value_parser.parse_integer(line, value_index, number->second.second).value_or(option);
+  } else if (const auto text = kStringOptions.find(token); text != kStringOptions.end()) {
     this->*text->second = value;
-  } else if (word == "inter") {
-    interval_s = values.time_s(line, at, 0.0).value_or(interval_s);
-  } else if (word == "fastinter") {
-    fast_interval_s = values.time_s(line, at, 0.0);
-  } else if (word == "downinter") {
-    down_interval_s = values.time_s(line, at, 0.0);
-  } else if (word == "cookie") {
+  } else if (token == "inter") {
+    interval_s = value_parser.parse_time_s(line, value_index, 0.0).value_or(interval_s);
+  } else if (token == "fastinter") {
+    fast_interval_s = value_parser.parse_time_s(line, value_index, 0.0);
+  } else if (token == "downinter") {
+    down_interval_s = value_parser.parse_time_s(line, value_index, 0.0);
+  } else if (token == "cookie") {
     has_cookie = true;
-  } else if (word == "on-marked-down") {
-    shuts_sessions = value == "shutdown-sessions";
+  } else if (token == "on-marked-down") {
+    shuts_down_sessions = value == "shutdown-sessions";
   } else {
     return false;
   }
   return true;
 }
 
-void HaproxyServerOptions::read(const ConfigLine& line, std::size_t at, HaproxyValues& values,
-                                Remarks& remarks) {
-  for (std::size_t i = at; i < line.size(); ++i) {
-    const std::string& word = line[i].text;
-    if (read_flag(word)) continue;
-    if (read_value(line, i + 1, values)) {
+void HaproxyServerOptions::parse(const ConfigLine& line, std::size_t first_token,
+                                 HaproxyValueParser& value_parser, GroupedWarnings& warnings) {
+  for (std::size_t i = first_token; i < line.size(); ++i) {
+    const std::string& token = line[i].text;
+    if (parse_flag(token)) continue;
+    if (parse_valued_option(line, i + 1, value_parser)) {
       ++i;
-    } else if (const int more = values_of_harmless_option(word); more >= 0) {
-      i += static_cast<std::size_t>(more);
-    } else if (word == "agent-check") {
-      remarks.add(line[i].place, "what agents say of their servers is not known here", "");
-    } else if (!values.is_mark(line[i])) {
-      remarks.add(line[i].place, "not known, and left out: {}", word);
+    } else if (const int arity = ignored_option_arity(token); arity >= 0) {
+      i += static_cast<std::size_t>(arity);
+    } else if (token == "agent-check") {
+      warnings.add(line[i].span, "what agents say of their servers is not known here", "");
+    } else if (!value_parser.detect_placeholder(line[i])) {
+      warnings.add(line[i].span, "not known, and left out: {}", token);
     }
   }
 }
@@ -170,42 +175,45 @@ bool HaproxyServerOptions::is_checked_over_tls() const {
   return check_ssl.value_or(ssl && check_port.empty() && check_address.empty());
 }
 
-// ---- Lines
+// ---- Server lines
 
-std::vector<HaproxyServer> haproxy_servers(const ConfigLine& line, HaproxyServerOptions options,
-                                           HaproxyValues& values, Diagnostics& diagnostics,
-                                           Remarks& remarks) {
-  const std::string& word = line[0].text;
-  const bool many = word == "server-template";
-  const std::size_t at = word == "dispatch" ? 1 : many ? 3 : 2;
-  if (line.size() <= at) {
-    diagnostics.add(line[0].place, fmt::format("'{}' has no address", word));
+std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOptions options,
+                                         HaproxyValueParser& value_parser, Diagnostics& diagnostics,
+                                         GroupedWarnings& warnings) {
+  const std::string& directive = line[0].text;
+  const bool is_template = directive == "server-template";
+  const std::size_t address_index = directive == "dispatch" ? 1 : is_template ? 3 : 2;
+  if (line.size() <= address_index) {
+    diagnostics.add_error(line[0].span, fmt::format("'{}' has no address", directive));
     return {};
   }
   HaproxyServer server;
-  server.name = line[at == 1 ? 0 : 1];
-  server.address = HaproxyAddress::of(line[at]);
-  const ConfigWord address{with_names(line[at].text), line[at].place, line[at].variable};
-  if (values.is_mark(server.name) || values.is_mark(address)) return {};
+  server.name = line[address_index == 1 ? 0 : 1];
+  server.address = HaproxyAddress::parse(line[address_index]);
+  const ConfigToken address{strip_variable_syntax(line[address_index].text),
+                            line[address_index].span, line[address_index].unset_variable};
+  if (value_parser.detect_placeholder(server.name) || value_parser.detect_placeholder(address))
+    return {};
   if (server.address.is_masked()) {
-    diagnostics.add(line[at].place,
-                    fmt::format("'{}' is no address: a part of it is hidden", line[at].text));
+    diagnostics.add_error(
+        line[address_index].span,
+        fmt::format("'{}' is no address: a part of it is hidden", line[address_index].text));
     return {};
   }
-  options.read(line, at + 1, values, remarks);
+  options.parse(line, address_index + 1, value_parser, warnings);
   server.options = std::move(options);
-  if (!many) return {server};
-  const int count = places_in(line[2].text);
-  remarks.add(
-      line[2].place,
+  if (!is_template) return {server};
+  const int count = template_server_count(line[2].text);
+  warnings.add(
+      line[2].span,
       fmt::format("{} places in {{}}, which a name server fills: all are taken for servers", count),
       server.name.text);
   std::vector<HaproxyServer> servers;
   for (int i = 1; i <= count; ++i) {
-    HaproxyServer one = server;
-    one.name.text += std::to_string(i);
-    one.address.host += "#" + std::to_string(i);
-    servers.push_back(std::move(one));
+    HaproxyServer instance = server;
+    instance.name.text += std::to_string(i);
+    instance.address.host += "#" + std::to_string(i);
+    servers.push_back(std::move(instance));
   }
   return servers;
 }

@@ -1,4 +1,4 @@
-// `server` and `default-server` lines of a haproxy.cfg (Configuration Manual 2.6, section 5.2).
+// Parses the `server` and `default-server` lines of a haproxy.cfg (Manual 2.6, section 5.2).
 #pragma once
 
 #include <optional>
@@ -10,24 +10,24 @@
 namespace nines {
 
 struct HaproxyAddress {
-  std::string host;  ///< a socket as "unix@/run/a.sock" or "abns@a"
+  std::string host;  ///< IP address, host name, or socket: "unix@/run/a.sock", "abns@a"
   std::string port;
 
-  /// "10.0.0.1:80", "[::1]:80", "ipv4@db:5432", ":80", "/run/a.sock".
-  static HaproxyAddress of(const ConfigWord& word);
+  /// Parses an address such as "10.0.0.1:80", "[::1]:80", "ipv4@db:5432", ":80" or "/run/a.sock".
+  static HaproxyAddress parse(const ConfigToken& token);
   bool is_socket() const;
-  /// All addresses of a machine; of a server, the one that its client asked for.
-  bool is_any() const;
-  /// Of the machine itself.
+  /// True for "*", "0.0.0.0" and so on. On a `server` line this means the client's destination.
+  bool is_wildcard() const;
+  /// True for a loopback address or a local socket.
   bool is_local() const;
-  /// "192.168.0.XXX".
+  /// True if the address has been redacted, as in "192.168.0.XXX".
   bool is_masked() const;
 };
 
-/// What a `server` line says, with all `default-server` lines above it.
+/// The options of a `server` line, including those inherited from earlier `default-server` lines.
 struct HaproxyServerOptions {
-  bool check = false;
-  bool backup = false;
+  bool has_check = false;
+  bool is_backup = false;
   bool disabled = false;
   int weight = 1;
   double interval_s = 2.0;
@@ -35,38 +35,39 @@ struct HaproxyServerOptions {
   std::optional<double> down_interval_s;
   int fall = 3;
   int rise = 2;
-  std::string observes;  ///< "layer4", "layer7"; empty: requests are not observed
+  std::string observe_layer;  ///< "layer4" or "layer7"; empty: live traffic is not observed
   std::string on_error = "fail-check";
   int error_limit = 10;
   bool ssl = false;
   std::optional<bool> check_ssl;
   std::string check_port;
   std::string check_address;
-  std::string check_section;  ///< a `healthcheck` section
-  std::string tracks;         ///< "backend/server", whose check counts
+  std::string healthcheck_name;  ///< the `healthcheck` section to use; empty: none
+  std::string tracked_server;    ///< "backend/server" whose health this server copies
   bool has_cookie = false;
-  bool shuts_sessions = false;  ///< `on-marked-down`
+  bool shuts_down_sessions = false;  ///< `on-marked-down shutdown-sessions`
 
-  void read(const ConfigLine& line, std::size_t at, HaproxyValues& values, Remarks& remarks);
-  /// Whether checks speak TLS, if no rule says how they connect.
+  void parse(const ConfigLine& line, std::size_t first_token, HaproxyValueParser& value_parser,
+             GroupedWarnings& warnings);
+  /// True if health checks use TLS. A `connect` rule of the check overrides this.
   bool is_checked_over_tls() const;
 
  private:
-  bool read_flag(const std::string& word);
-  bool read_value(const ConfigLine& line, std::size_t at, HaproxyValues& values);
+  bool parse_flag(const std::string& token);
+  bool parse_valued_option(const ConfigLine& line, std::size_t value_index,
+                           HaproxyValueParser& value_parser);
 };
 
 struct HaproxyServer {
-  ConfigWord name;
+  ConfigToken name;
   HaproxyAddress address;
   HaproxyServerOptions options;
-  /// Whether it gets requests at all.
-  bool serves() const { return !options.disabled && options.weight > 0; }
+  bool receives_traffic() const { return !options.disabled && options.weight > 0; }
 };
 
-/// Those of a `server`, `server-template` or `dispatch` line. `options`: what holds by default.
-std::vector<HaproxyServer> haproxy_servers(const ConfigLine& line, HaproxyServerOptions options,
-                                           HaproxyValues& values, Diagnostics& diagnostics,
-                                           Remarks& remarks);
+/// Parses a `server`, `server-template` or `dispatch` line. `options` holds the inherited defaults.
+std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOptions options,
+                                         HaproxyValueParser& value_parser, Diagnostics& diagnostics,
+                                         GroupedWarnings& warnings);
 
 }  // namespace nines

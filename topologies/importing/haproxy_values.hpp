@@ -1,34 +1,35 @@
-// Numbers and times of a haproxy.cfg.
+// Parses the integer and time arguments of haproxy.cfg directives.
 #pragma once
 
 #include <optional>
 
-#include "topologies/importing/haproxy_words.hpp"
-#include "topologies/importing/remarks.hpp"
+#include "topologies/importing/grouped_warnings.hpp"
+#include "topologies/importing/haproxy_lexer.hpp"
 
 namespace nines {
 
-class HaproxyValues {
+class HaproxyValueParser {
  public:
-  HaproxyValues(Diagnostics& diagnostics, Remarks& remarks)
-      : diagnostics_(diagnostics), remarks_(remarks) {}
+  HaproxyValueParser(Diagnostics& diagnostics, GroupedWarnings& warnings)
+      : diagnostics_(diagnostics), warnings_(warnings) {}
 
-  /// The whole number at a place of the line. None: the default holds, or it is said what is wrong.
-  std::optional<int> number(const ConfigLine& line, std::size_t at, int least);
-  /// Likewise, in seconds. `above_s`: it must be longer.
-  std::optional<double> time_s(const ConfigLine& line, std::size_t at, double above_s);
-  /// A mark of a template where a value belongs.
-  const std::optional<Place>& mark() const { return mark_; }
-  /// Takes note of it if the word is one.
-  bool is_mark(const ConfigWord& word);
+  /// Parses `line[index]` as an integer. Returns nullopt, and reports why, if that fails.
+  std::optional<int> parse_integer(const ConfigLine& line, std::size_t index, int min_value);
+  /// Parses `line[index]` as a time, in seconds. Returns nullopt, and reports why, if that fails.
+  std::optional<double> parse_time_s(const ConfigLine& line, std::size_t index,
+                                     double exclusive_min_s);
+  /// Returns the location of the first template placeholder found in place of a value, if any.
+  const std::optional<SourceSpan>& first_placeholder() const { return first_placeholder_; }
+  /// True if `token` is a template placeholder. Records the location of the first one.
+  bool detect_placeholder(const ConfigToken& token);
 
  private:
-  /// Whether the word is there, and no variable that somebody else sets. `example`: a value of it.
-  bool is_given(const ConfigLine& line, std::size_t at, const char* example);
+  /// False if the token is missing, a placeholder or an unset variable. `example` is for the hint.
+  bool check_has_value(const ConfigLine& line, std::size_t index, const char* example);
 
   Diagnostics& diagnostics_;
-  Remarks& remarks_;
-  std::optional<Place> mark_;
+  GroupedWarnings& warnings_;
+  std::optional<SourceSpan> first_placeholder_;
 };
 
 }  // namespace nines

@@ -6,38 +6,38 @@
 
 #include "engine/base/text.hpp"
 #include "topologies/importing/haproxy.hpp"
-#include "topologies/importing/haproxy_file.hpp"
+#include "topologies/importing/haproxy_config.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostImported = 4'000'000;  // a haproxy.cfg of 20,000 servers has 2 MB
+constexpr std::size_t kMaxImportBytes = 4'000'000;  // a haproxy.cfg of 20,000 servers has 2 MB
 
 }  // namespace
 
-std::string import_formats() { return "haproxy.cfg"; }
+std::string supported_import_formats() { return "haproxy.cfg"; }
 
-Imported import_configuration(std::string path, std::string text) {
-  Source source(std::move(path), plain_text(std::move(text)));
+ImportResult import_configuration(std::string path, std::string text) {
+  SourceText source(std::move(path), normalize_text(std::move(text)));
   if (source.text().find_first_not_of(" \t\r\n") == std::string::npos) {
     return {std::move(source), {}, {{{0, 0}, "the file is empty", {}}}};
   }
-  if (is_haproxy(source.text())) return import_haproxy(std::move(source));
+  if (is_haproxy_config(source.text())) return import_haproxy(std::move(source));
   return {
       std::move(source),
       {},
       {{{0, 0},
         fmt::format("no format that can be imported; expected {}, which has a section 'frontend', "
                     "'backend' or 'listen'",
-                    import_formats()),
+                    supported_import_formats()),
         {}}}};
 }
 
-Imported import_file(const std::string& path) {
-  TextFile file = read_text_file(path, kMostImported);
-  if (file.bytes > kMostImported) {
+ImportResult import_file(const std::string& path) {
+  TextFile file = read_text_file(path, kMaxImportBytes);
+  if (file.size_bytes > kMaxImportBytes) {
     throw std::runtime_error(
-        fmt::format("{}: over {} MB is no configuration", path, kMostImported / 1'000'000));
+        fmt::format("{}: over {} MB is no configuration", path, kMaxImportBytes / 1'000'000));
   }
   return import_configuration(path, std::move(file.text));
 }

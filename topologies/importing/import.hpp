@@ -1,4 +1,6 @@
-// Importing: a topology from the configuration of what people run.
+// Importing: builds a topology from the configuration file of a real product. Start here, then read
+// haproxy.cpp, which parses the file (haproxy_config.hpp), traces its routes (haproxy_routes.hpp)
+// and fills a `Draft` (draft.hpp).
 #pragma once
 
 #include <string>
@@ -8,21 +10,21 @@
 
 namespace nines {
 
-struct Imported {
-  Source source;         ///< the configuration
-  std::string topology;  ///< a document, with comments; empty if there is anything wrong
-  std::vector<Diagnostic> diagnostics;  ///< what is wrong or, in a good one, what to look at
+struct ImportResult {
+  SourceText source;                    ///< the configuration file, to which the diagnostics refer
+  std::string topology_yaml;            ///< with comments; empty if there are errors
+  std::vector<Diagnostic> diagnostics;  ///< errors, or warnings if the import succeeded
 };
 
-/// The formats that can be read, for people: "haproxy.cfg".
-std::string import_formats();
+/// Returns the supported formats as text for messages: "haproxy.cfg".
+std::string supported_import_formats();
 
-/// Reads a configuration: its structure and its timings. What no such file says (how often parts
-/// fail, how long repairs take, how many requests come) gets ordinary values, marked as such.
-Imported import_configuration(std::string path, std::string text);
+/// Imports the structure and timings of a configuration. Failure rates, repair times and request
+/// rates, which such files lack, get typical values that the output marks as defaults.
+ImportResult import_configuration(std::string path, std::string text);
 
-/// The same from a file, "-" for standard input. Throws std::runtime_error, with the path and the
-/// system's words, if it cannot be read.
-Imported import_file(const std::string& path);
+/// Imports the file at `path`, or standard input for "-". Throws std::runtime_error if the file
+/// cannot be read or is larger than 4 MB.
+ImportResult import_file(const std::string& path);
 
 }  // namespace nines

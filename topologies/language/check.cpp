@@ -13,13 +13,14 @@
 namespace nines {
 namespace {
 
-std::string spoken_list(const std::vector<std::string>& words, std::string_view last = " or ") {
-  if (words.size() < 2) return joined(words, "");
-  return joined(first_of(words, words.size() - 1), ", ").append(last).append(words.back());
+std::string format_list(const std::vector<std::string>& words,
+                        std::string_view last_separator = " or ") {
+  if (words.size() < 2) return join(words, "");
+  return join(first_n(words, words.size() - 1), ", ").append(last_separator).append(words.back());
 }
 
-/// "components, groups or domains" of "component, group or domain".
-std::string plural(const std::string& nouns) {
+/// Turns "component, group or domain" into "components, groups or domains".
+std::string pluralise(const std::string& nouns) {
   std::string out;
   for (std::size_t i = 0; i < nouns.size(); ++i) {
     if (nouns[i] == ',' || nouns.compare(i, 4, " or ") == 0) out += 's';
@@ -28,23 +29,24 @@ std::string plural(const std::string& nouns) {
   return out + "s";
 }
 
-std::string in_units(double si, const Parameter& p) {
-  if (p.type == Type::quantity && p.dimension == Dimension::fraction) {
-    return fmt::format("{} %", si * 100.0);
+std::string format_bound(double value_si, const Parameter& p) {
+  if (p.type == ValueType::quantity && p.dimension == Dimension::fraction) {
+    return fmt::format("{} %", value_si * 100.0);
   }
-  return fmt::format("{}", si);
+  return fmt::format("{}", value_si);
 }
 
-bool is_how_many(const std::string& text, const Parameter& p) {
-  const std::optional<HowMany> part = how_many_of(text);
-  return part && (part->number > 0 || !p.low_open) && (!part->at_most || !p.words.empty());
+bool is_valid_member_count(const std::string& text, const Parameter& p) {
+  const std::optional<HowMany> count = parse_how_many(text);
+  return count && (count->number > 0 || !p.min_exclusive) &&
+         (!count->is_upper_bound || !p.keywords.empty());
 }
 
-constexpr std::string_view kNotInNames = " \t\n/:*?[]{},#\"'\\";
+constexpr std::string_view kForbiddenInNames = " \t\n/:*?[]{},#\"'\\";
 
-/// Folded texts may have line breaks between the words of a law.
-Node in_one_line(const Node& node) {
-  Node line = node;
+/// Replaces line breaks and tabs with spaces. A YAML block scalar may wrap a distribution.
+YamlValue to_single_line(const YamlValue& node) {
+  YamlValue line = node;
   std::ranges::replace_if(
       line.text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
   return line;
@@ -52,324 +54,331 @@ Node in_one_line(const Node& node) {
 
 }  // namespace
 
-std::string expected_of(const Parameter& p) {
+std::string describe_expected(const Parameter& p) {
   switch (p.type) {
-    case Type::quantity:
-      return std::string(noun_of(p.dimension));
-    case Type::law:
-      return p.by_people ? "a duration, a distribution or by(…)" : "a duration or a distribution";
-    case Type::mean:
+    case ValueType::quantity:
+      return std::string(describe_dimension(p.dimension));
+    case ValueType::distribution:
+      return p.allows_crew ? "a duration, a distribution or by(…)" : "a duration or a distribution";
+    case ValueType::mean_time:
       return "a duration";
-    case Type::count:
+    case ValueType::count:
       return "a whole number";
-    case Type::how_many:
+    case ValueType::how_many:
       return "a whole number, a percentage or all";
-    case Type::number:
+    case ValueType::number:
       return "a number";
-    case Type::numbers:
+    case ValueType::numbers:
       return "a list of numbers";
-    case Type::word:
-      return p.words.size() == 1 ? p.words[0] : "one of " + spoken_list(p.words);
-    case Type::text:
+    case ValueType::keyword:
+      return p.keywords.size() == 1 ? p.keywords[0] : "one of " + format_list(p.keywords);
+    case ValueType::text:
       return "a text";
-    case Type::names:
-      return p.single ? fmt::format("the name of a {}", p.refers_to)
-                      : fmt::format("a name or a list of names of {}", plural(p.refers_to));
-    case Type::truth:
+    case ValueType::names:
+      return p.is_single ? fmt::format("the name of a {}", p.refers_to)
+                         : fmt::format("a name or a list of names of {}", pluralise(p.refers_to));
+    case ValueType::boolean:
       return "true or false";
-    case Type::hours:
+    case ValueType::hours:
       return "hours of the day, like 08:00-20:00";
-    case Type::days:
+    case ValueType::days:
       return "a day or days of the week, like mon-fri";
-    case Type::bundles:
-      return fmt::format("a name or a list of names of {}, or {{{}: […]}}", plural(p.refers_to),
-                         joined(p.words, ": […]} or {"));
-    case Type::record:
+    case ValueType::tagged_names:
+      return fmt::format("a name or a list of names of {}, or {{{}: […]}}", pluralise(p.refers_to),
+                         join(p.keywords, ": […]} or {"));
+    case ValueType::map:
       return "a map";
-    case Type::choice: {
+    case ValueType::choice: {
       std::vector<std::string> words;
-      for (const Parameter& choice : p.record->parameters) words.push_back(choice.key);
-      return "one of " + spoken_list(words);
+      for (const Parameter& choice : p.schema->parameters) words.push_back(choice.key);
+      return "one of " + format_list(words);
     }
-    case Type::list:
+    case ValueType::list:
       return "a list of maps";
-    case Type::table:
+    case ValueType::table:
       return "a map of names";
-    case Type::positions:
+    case ValueType::positions:
       return "a map from names to [x, y]";
-    case Type::any:
+    case ValueType::any:
       return "a value";
   }
   return {};
 }
 
-bool Checker::refuse(const Node& node, const std::string& key, const std::string& expected,
-                     const std::string& hint) {
-  diagnostics_.add(node.place,
-                   fmt::format("'{}' is {}; expected {}", key, node.described(), expected), hint);
+bool SchemaChecker::fail(const YamlValue& node, const std::string& key, const std::string& expected,
+                         const std::string& hint) {
+  diagnostics_.add_error(
+      node.span, fmt::format("'{}' is {}; expected {}", key, node.describe(), expected), hint);
   return false;
 }
 
-bool Checker::in_range(const Node& node, const Parameter& p, double value) {
-  if (value < p.low || (p.low_open && value == p.low)) {
-    return refuse(node, p.key,
-                  fmt::format("{}{}", p.low_open ? "more than " : "at least ", in_units(p.low, p)),
-                  {});
+bool SchemaChecker::check_range(const YamlValue& node, const Parameter& p, double value) {
+  if (value < p.min || (p.min_exclusive && value == p.min)) {
+    return fail(
+        node, p.key,
+        fmt::format("{}{}", p.min_exclusive ? "more than " : "at least ", format_bound(p.min, p)),
+        {});
   }
-  if (value > p.high || (p.high_open && value == p.high)) {
-    return refuse(node, p.key,
-                  fmt::format("{}{}", p.high_open ? "less than " : "at most ", in_units(p.high, p)),
-                  {});
+  if (value > p.max || (p.max_exclusive && value == p.max)) {
+    return fail(
+        node, p.key,
+        fmt::format("{}{}", p.max_exclusive ? "less than " : "at most ", format_bound(p.max, p)),
+        {});
   }
   return true;
 }
 
-bool Checker::name(const Node& node) {
+bool SchemaChecker::check_name(const YamlValue& node) {
   const std::string& text = node.text;
-  if (text.empty() || text.size() > 200 || text.find_first_of(kNotInNames) != std::string::npos) {
-    std::string allowed = text.substr(0, 200);
+  if (text.empty() || text.size() > 200 ||
+      text.find_first_of(kForbiddenInNames) != std::string::npos) {
+    std::string sanitised = text.substr(0, 200);
     std::ranges::replace_if(
-        allowed, [](char c) { return kNotInNames.find(c) != kNotInNames.npos; }, '-');
-    diagnostics_.add(node.place, fmt::format("{} is no name", node.described()),
-                     allowed.empty() ? "write db-1" : "write " + allowed);
+        sanitised, [](char c) { return kForbiddenInNames.find(c) != kForbiddenInNames.npos; }, '-');
+    diagnostics_.add_error(node.span, fmt::format("{} is no name", node.describe()),
+                           sanitised.empty() ? "write db-1" : "write " + sanitised);
     return false;
   }
   return true;
 }
 
-bool Checker::refuse(const Node& node, const Parameter& p, const std::string& hint) {
-  return refuse(node, p.key, expected_of(p), hint);
+bool SchemaChecker::fail(const YamlValue& node, const Parameter& p, const std::string& hint) {
+  return fail(node, p.key, describe_expected(p), hint);
 }
 
-bool Checker::take(const Node& node, const Parameter& p, const Parsed<double>& parsed,
-                   Setting& setting) {
-  if (!parsed.value) return refuse(node, p.key, parsed.expected, parsed.hint);
-  if (!in_range(node, p, *parsed.value)) return false;
-  setting.value = *parsed.value;
+bool SchemaChecker::store_number(const YamlValue& node, const Parameter& p,
+                                 const ParseResult<double>& parsed, Setting& out) {
+  if (!parsed.value) return fail(node, p.key, parsed.expected, parsed.hint);
+  if (!check_range(node, p, *parsed.value)) return false;
+  out.value = *parsed.value;
   return true;
 }
 
-bool Checker::quantity(const Node& node, const Parameter& p, Setting& setting) {
-  const bool mean = p.type == Type::mean;
-  Parsed<double> parsed = doubtful(node, mean ? Dimension::duration : p.dimension);
-  if (!parsed.value && mean && node.text.find('(') != std::string::npos &&
-      number_length(node.text) == 0) {
+bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Setting& out) {
+  const bool is_mean = p.type == ValueType::mean_time;
+  ParseResult<double> parsed = parse_with_range(node, is_mean ? Dimension::duration : p.dimension);
+  if (!parsed.value && is_mean && node.text.find('(') != std::string::npos &&
+      number_prefix_length(node.text) == 0) {
     const char* const key = p.key == "mttf" ? "time_to_failure" : "time_to_repair";
-    const bool elsewhere = setting.key_place.begin > node.place.begin;  // in an anchor
-    diagnostics_.add(elsewhere ? node.place : Place{setting.key_place.begin, node.place.end},
-                     fmt::format("'{}' is {}; expected a duration", p.key, node.described()),
-                     fmt::format("write {}: {}", key, node.text));
+    const bool is_alias = out.key_span.begin > node.span.begin;  // the value's anchor comes earlier
+    diagnostics_.add_error(is_alias ? node.span : SourceSpan{out.key_span.begin, node.span.end},
+                           fmt::format("'{}' is {}; expected a duration", p.key, node.describe()),
+                           fmt::format("write {}: {}", key, node.text));
     return false;
   }
-  if (!take(node, p, parsed, setting)) return false;
-  if (const auto doubt = doubts_.find(node.place.begin); doubt != doubts_.end()) {
-    if (!in_range(node, p, doubt->second.low) || !in_range(node, p, doubt->second.high)) {
+  if (!store_number(node, p, parsed, out)) return false;
+  if (const auto range = input_ranges_.find(node.span.begin); range != input_ranges_.end()) {
+    if (!check_range(node, p, range->second.low) || !check_range(node, p, range->second.high)) {
       return false;
     }
   }
-  if (!mean) return true;
-  const double mean_s = std::get<double>(setting.value);
-  LawPtr& law = exponentials_[mean_s];
-  if (!law) law = exponential(mean_s);
-  setting.value = law;
+  if (!is_mean) return true;
+  const double mean_s = std::get<double>(out.value);
+  DistributionPtr& distribution = exponential_by_mean_[mean_s];
+  if (!distribution) distribution = exponential(mean_s);
+  out.value = distribution;
   return true;
 }
 
-bool Checker::numbers(const Node& node, const Parameter& p, Setting& setting) {
-  if (node.kind != Node::Kind::sequence || node.items.empty()) {
-    return refuse(node, p, "write [3, 1, 1]");
+bool SchemaChecker::check_numbers(const YamlValue& node, const Parameter& p, Setting& out) {
+  if (node.kind != YamlValue::Kind::sequence || node.items.empty()) {
+    return fail(node, p, "write [3, 1, 1]");
   }
   std::vector<double> numbers;
-  for (const Node& item : node.items) {
-    const auto parsed = item.kind == Node::Kind::scalar && !item.quoted ? parse_number(item.text)
-                                                                        : Parsed<double>{};
+  for (const YamlValue& item : node.items) {
+    const auto parsed = item.kind == YamlValue::Kind::scalar && !item.is_quoted
+                            ? parse_number(item.text)
+                            : ParseResult<double>{};
     if (!parsed.value) {
-      refuse(item, p.key, "a number", {});
-    } else if (in_range(item, p, *parsed.value)) {
+      fail(item, p.key, "a number", {});
+    } else if (check_range(item, p, *parsed.value)) {
       numbers.push_back(*parsed.value);
     }
   }
-  const bool all = numbers.size() == node.items.size();
-  setting.value = std::move(numbers);
-  return all;
+  const bool all_valid = numbers.size() == node.items.size();
+  out.value = std::move(numbers);
+  return all_valid;
 }
 
-bool Checker::law(const Node& node, const Parameter& p, Setting& setting) {
-  const std::string text = law_without_doubt(node);
-  LawResult& result = laws_[text];
-  if (!result.law) result = parse_law(text, files_);
-  const bool plain = !node.quoted && node.place.end - node.place.begin == node.text.size();
-  const auto within = [&](std::size_t offset, std::size_t length) {
-    const auto begin = static_cast<std::uint32_t>(node.place.begin + offset);
-    return plain ? Place{begin, static_cast<std::uint32_t>(begin + length)} : node.place;
+bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p, Setting& out) {
+  const std::string text = extract_input_range(node);
+  ParsedDistribution& result = distribution_cache_[text];
+  if (!result.distribution) result = parse_distribution(text, read_file_);
+  const bool is_verbatim = !node.is_quoted && node.span.end - node.span.begin == node.text.size();
+  const auto subspan = [&](std::size_t offset, std::size_t length) {
+    const auto begin = static_cast<std::uint32_t>(node.span.begin + offset);
+    return is_verbatim ? SourceSpan{begin, static_cast<std::uint32_t>(begin + length)} : node.span;
   };
-  if (result.law) {
-    setting.value = result.law;
+  if (result.distribution) {
+    out.value = result.distribution;
     if (result.crew.empty()) return true;
-    setting.crew = {result.crew, within(text.find(result.crew, 3), result.crew.size())};
-    if (p.by_people) return true;
-    diagnostics_.add(node.place, fmt::format("'{}' is not done by a crew", p.key),
-                     "write " + without_crew(node.text));
+    out.crew = {result.crew, subspan(text.find(result.crew, 3), result.crew.size())};
+    if (p.allows_crew) return true;
+    diagnostics_.add_error(node.span, fmt::format("'{}' is not done by a crew", p.key),
+                           "write " + strip_crew(node.text));
     return false;
   }
-  if (result.error.message.empty()) return refuse(node, p, result.error.hint);
-  diagnostics_.add(within(result.error.offset, result.error.length),
-                   fmt::format("'{}': {}", p.key, result.error.message), result.error.hint);
+  if (result.error.message.empty()) return fail(node, p, result.error.hint);
+  diagnostics_.add_error(subspan(result.error.offset, result.error.length),
+                         fmt::format("'{}': {}", p.key, result.error.message), result.error.hint);
   return false;
 }
 
-bool Checker::names(const Node& node, const Parameter& p, Setting& setting) {
-  std::vector<NamedAt> names;
+bool SchemaChecker::check_names(const YamlValue& node, const Parameter& p, Setting& out) {
+  std::vector<LocatedName> names;
   bool ok = true;
-  if (node.kind == Node::Kind::scalar) {
-    names.push_back({node.text, node.place});
-  } else if (p.single || node.kind != Node::Kind::sequence || node.items.empty()) {
-    return refuse(node, p, {});
+  if (node.kind == YamlValue::Kind::scalar) {
+    names.push_back({node.text, node.span});
+  } else if (p.is_single || node.kind != YamlValue::Kind::sequence || node.items.empty()) {
+    return fail(node, p, {});
   }
-  for (const Node& item : node.items) {
-    if (item.kind == Node::Kind::scalar) {
-      names.push_back({item.text, item.place});
+  for (const YamlValue& item : node.items) {
+    if (item.kind == YamlValue::Kind::scalar) {
+      names.push_back({item.text, item.span});
     } else {
-      ok = refuse(item, p, {});
+      ok = fail(item, p, {});
     }
   }
-  setting.value = std::move(names);
+  out.value = std::move(names);
   return ok;
 }
 
-bool Checker::bundles(const Node& node, const Parameter& p, Setting& setting) {
-  std::vector<Bundle> found;
+bool SchemaChecker::check_tagged_list(const YamlValue& node, const Parameter& p, Setting& out) {
+  std::vector<TaggedNames> found;
   bool ok = true;
-  if (node.kind != Node::Kind::sequence) {
-    ok = bundle(node, p, found);
+  if (node.kind != YamlValue::Kind::sequence) {
+    ok = check_tagged_names(node, p, found);
   } else if (node.items.empty()) {
-    return refuse(node, p, {});
+    return fail(node, p, {});
   }
-  for (const Node& item : node.items) ok = bundle(item, p, found) && ok;
-  setting.value = std::move(found);
+  for (const YamlValue& item : node.items) ok = check_tagged_names(item, p, found) && ok;
+  out.value = std::move(found);
   return ok;
 }
 
-bool Checker::choice(const Node& node, const Parameter& p, Setting& setting) {
-  Node map = node;
-  if (node.kind == Node::Kind::scalar) {  // the word alone stands for its defaults
+bool SchemaChecker::check_choice(const YamlValue& node, const Parameter& p, Setting& out) {
+  YamlValue map = node;
+  if (node.kind == YamlValue::Kind::scalar) {  // a bare word selects the choice with its defaults
     std::vector<std::string> words;
-    for (const Parameter& choice : p.record->parameters) words.push_back(choice.key);
+    for (const Parameter& choice : p.schema->parameters) words.push_back(choice.key);
     if (!contains(words, node.text)) {
-      return refuse(node, p, nearest(node.text, words).empty() ? "" : suggest(node.text, words));
+      return fail(node, p,
+                  closest_name(node.text, words).empty() ? "" : suggestion_for(node.text, words));
     }
-    map.kind = Node::Kind::map;
-    Node body = map;
+    map.kind = YamlValue::Kind::map;
+    YamlValue body = map;
     map.entries.push_back({node, std::move(body)});
   }
-  if (map.kind != Node::Kind::map) return refuse(node, p, {});
-  const std::size_t before = diagnostics_.size();
-  setting.value = record(map, *p.record, "'" + p.key + "'");
-  return diagnostics_.size() == before;
+  if (map.kind != YamlValue::Kind::map) return fail(node, p, {});
+  const std::size_t error_count = diagnostics_.size();
+  out.value = check_map(map, *p.schema, "'" + p.key + "'");
+  return diagnostics_.size() == error_count;
 }
 
-bool Checker::list(const Node& node, const Parameter& p, Setting& setting) {
-  std::vector<Entry> entries;
-  for (const Node& item : node.items) {
-    entries.push_back({{{}, item.place}, record(item, *p.record, "a " + p.record->name)});
+bool SchemaChecker::check_list(const YamlValue& node, const Parameter& p, Setting& out) {
+  std::vector<TableEntry> entries;
+  for (const YamlValue& item : node.items) {
+    entries.push_back({{{}, item.span}, check_map(item, *p.schema, "a " + p.schema->name)});
   }
-  setting.value = std::move(entries);
+  out.value = std::move(entries);
   return true;
 }
 
-bool Checker::positions(const Node& node, Setting& setting) {
+bool SchemaChecker::check_positions(const YamlValue& node, Setting& out) {
   bool ok = true;
-  for (const auto& [key, at] : node.entries) {
-    const bool pair = at.kind == Node::Kind::sequence && at.items.size() == 2 &&
-                      parse_number(at.items[0].text).value && parse_number(at.items[1].text).value;
-    if (!pair) refuse(at, key.text, "[x, y]", "write [120, 40]");
-    ok = ok && pair;
+  for (const auto& [key, position] : node.entries) {
+    const bool is_pair = position.kind == YamlValue::Kind::sequence && position.items.size() == 2 &&
+                         parse_number(position.items[0].text).value &&
+                         parse_number(position.items[1].text).value;
+    if (!is_pair) fail(position, key.text, "[x, y]", "write [120, 40]");
+    ok = ok && is_pair;
   }
-  setting.value = true;
+  out.value = true;
   return ok;
 }
 
-bool Checker::word(const Node& node, const Parameter& p, Setting& setting) {
-  const bool scalar = node.kind == Node::Kind::scalar;
-  if (!scalar || !contains(p.words, node.text)) {
-    return refuse(node, p, scalar && p.words.size() > 1 ? suggest(node.text, p.words) : "");
+bool SchemaChecker::check_keyword(const YamlValue& node, const Parameter& p, Setting& out) {
+  const bool is_scalar = node.kind == YamlValue::Kind::scalar;
+  if (!is_scalar || !contains(p.keywords, node.text)) {
+    return fail(node, p,
+                is_scalar && p.keywords.size() > 1 ? suggestion_for(node.text, p.keywords) : "");
   }
-  setting.value = node.text;
+  out.value = node.text;
   return true;
 }
 
-bool Checker::value(const Node& node, const Parameter& p, Setting& setting) {
-  const bool scalar = node.kind == Node::Kind::scalar;
-  const bool map = node.kind == Node::Kind::map;
-  setting.text = node.text;
-  const auto take_text = [&](bool good, const std::string& hint) {
-    if (!scalar || !good) return refuse(node, p, hint);
-    setting.value = node.text;
+bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setting& out) {
+  const bool is_scalar = node.kind == YamlValue::Kind::scalar;
+  const bool is_map = node.kind == YamlValue::Kind::map;
+  out.text = node.text;
+  const auto store_text = [&](bool is_valid, const std::string& hint) {
+    if (!is_scalar || !is_valid) return fail(node, p, hint);
+    out.value = node.text;
     return true;
   };
   switch (p.type) {
-    case Type::quantity:
-    case Type::mean:
-      return scalar ? quantity(node, p, setting)
-                    : refuse(node, p, fmt::format("write {}", examples_of(p.dimension)));
-    case Type::count:
-    case Type::number:
-      if (!scalar) return refuse(node, p, {});
-      if (node.quoted) {
-        return refuse(node, p.key, expected_of(p) + " without quotes",
-                      parse_number(node.text).value ? "write " + node.text : "");
+    case ValueType::quantity:
+    case ValueType::mean_time:
+      return is_scalar ? check_quantity(node, p, out)
+                       : fail(node, p, fmt::format("write {}", example_values(p.dimension)));
+    case ValueType::count:
+    case ValueType::number:
+      if (!is_scalar) return fail(node, p, {});
+      if (node.is_quoted) {
+        return fail(node, p.key, describe_expected(p) + " without quotes",
+                    parse_number(node.text).value ? "write " + node.text : "");
       }
-      return take(node, p, (p.type == Type::count ? parse_count : parse_number)(node.text),
-                  setting);
-    case Type::how_many:
-      return take_text(scalar && is_how_many(node.text, p), "write 1 or 25 %");
-    case Type::numbers:
-      return numbers(node, p, setting);
-    case Type::law:
-      return scalar ? law(node, p, setting)
-                    : refuse(node, p, "write 4h, 240min, or lognormal(median=3h p95=9h)");
-    case Type::word:
-      return word(node, p, setting);
-    case Type::text:
-      return take_text(true, {});
-    case Type::names:
-      return names(node, p, setting);
-    case Type::truth:
-      if (!scalar || node.quoted || (node.text != "true" && node.text != "false")) {
-        return refuse(node, p, {});
+      return store_number(
+          node, p, (p.type == ValueType::count ? parse_count : parse_number)(node.text), out);
+    case ValueType::how_many:
+      return store_text(is_scalar && is_valid_member_count(node.text, p), "write 1 or 25 %");
+    case ValueType::numbers:
+      return check_numbers(node, p, out);
+    case ValueType::distribution:
+      return is_scalar ? check_distribution(node, p, out)
+                       : fail(node, p, "write 4h, 240min, or lognormal(median=3h p95=9h)");
+    case ValueType::keyword:
+      return check_keyword(node, p, out);
+    case ValueType::text:
+      return store_text(true, {});
+    case ValueType::names:
+      return check_names(node, p, out);
+    case ValueType::boolean:
+      if (!is_scalar || node.is_quoted || (node.text != "true" && node.text != "false")) {
+        return fail(node, p, {});
       }
-      setting.value = node.text == "true";
+      out.value = node.text == "true";
       return true;
-    case Type::hours:
-      return take_text(scalar && parse_hours(node.text),
-                       "write 08:00-20:00 or 22:00-06:00; a day ends at 24:00");
-    case Type::days:
-      return take_text(scalar && parse_days(node.text),
-                       "write mon, tue, wed, thu, fri, sat, sun or mon-fri");
-    case Type::bundles:
-      return bundles(node, p, setting);
-    case Type::record:
-      if (!map) return refuse(node, p, {});
-      setting.value = record(node, *p.record, "'" + p.key + "'");
+    case ValueType::hours:
+      return store_text(is_scalar && parse_hours(node.text),
+                        "write 08:00-20:00 or 22:00-06:00; a day ends at 24:00");
+    case ValueType::days:
+      return store_text(is_scalar && parse_days(node.text),
+                        "write mon, tue, wed, thu, fri, sat, sun or mon-fri");
+    case ValueType::tagged_names:
+      return check_tagged_list(node, p, out);
+    case ValueType::map:
+      if (!is_map) return fail(node, p, {});
+      out.value = check_map(node, *p.schema, "'" + p.key + "'");
       return true;
-    case Type::choice:
-      return choice(node, p, setting);
-    case Type::list:
-      return node.kind == Node::Kind::sequence ? list(node, p, setting) : refuse(node, p, {});
-    case Type::table:
-      if (!map) return refuse(node, p, {});
-      setting.value = table(node, *p.record, p.key);
+    case ValueType::choice:
+      return check_choice(node, p, out);
+    case ValueType::list:
+      return node.kind == YamlValue::Kind::sequence ? check_list(node, p, out) : fail(node, p, {});
+    case ValueType::table:
+      if (!is_map) return fail(node, p, {});
+      out.value = check_table(node, *p.schema, p.key);
       return true;
-    case Type::any:
-      setting.value = true;
+    case ValueType::any:
+      out.value = true;
       return true;
-    case Type::positions:
-      return map ? positions(node, setting) : refuse(node, p, {});
+    case ValueType::positions:
+      return is_map ? check_positions(node, out) : fail(node, p, {});
   }
   return false;
 }
 
-std::string Checker::law_without_doubt(const Node& node) {
+std::string SchemaChecker::extract_input_range(const YamlValue& node) {
   const std::string& text = node.text;
   const std::size_t dots = text.find("..");
   const std::size_t open = dots == std::string::npos ? dots : text.rfind('(', dots);
@@ -378,199 +387,211 @@ std::string Checker::law_without_doubt(const Node& node) {
   const std::size_t last = text.find_last_not_of(' ', open - 1);
   const std::size_t begin = last == std::string::npos ? last : text.find_last_of("=( ", last);
   if (last == std::string::npos) return text;
-  Node value = node;
-  value.text = text.substr(begin + 1, close - begin);  // from the start, if it is a duration alone
-  if (!doubtful(value, Dimension::duration).value) return text;
-  Doubt& doubt = doubts_[node.place.begin];
-  doubt.before = text.substr(0, begin + 1);
-  doubt.after = text.substr(close + 1);
-  return doubt.before + doubt.text + doubt.after;
+  YamlValue value = node;
+  // A bare duration has begin == npos, so the value starts at 0.
+  value.text = text.substr(begin + 1, close - begin);
+  if (!parse_with_range(value, Dimension::duration).value) return text;
+  InputRange& range = input_ranges_[node.span.begin];
+  range.prefix = text.substr(0, begin + 1);
+  range.suffix = text.substr(close + 1);
+  return range.prefix + range.value_text + range.suffix;
 }
 
-Parsed<double> Checker::doubtful(const Node& node, Dimension dimension) {
-  const std::optional<DoubtText> text = doubt_in(node.text);
-  if (!text) return parse_quantity(node.text, dimension);
-  Parsed<double> value = parse_quantity(text->value, dimension);
-  const Parsed<double> low = parse_quantity(text->low, dimension);
-  const Parsed<double> high = parse_quantity(text->high, dimension);
-  for (const Parsed<double>& each : {value, low, high}) {
-    if (!each.value) return each;
+ParseResult<double> SchemaChecker::parse_with_range(const YamlValue& node, Dimension dimension) {
+  const std::optional<InputRangeText> range_text = split_range(node.text);
+  if (!range_text) return parse_quantity(node.text, dimension);
+  ParseResult<double> value = parse_quantity(range_text->value, dimension);
+  const ParseResult<double> low = parse_quantity(range_text->low, dimension);
+  const ParseResult<double> high = parse_quantity(range_text->high, dimension);
+  for (const ParseResult<double>& parsed : {value, low, high}) {
+    if (!parsed.value) return parsed;
   }
   if (!(*low.value > 0 && *low.value <= *value.value && *value.value <= *high.value &&
         *low.value < *high.value)) {
     return {{},
             fmt::format("{} within its range of doubt, low..high, of which low is more than 0",
-                        noun_of(dimension)),
+                        describe_dimension(dimension)),
             "write 90d (60d..150d)"};
   }
-  doubts_[node.place.begin] = {
-      node.place, std::string(text->value), dimension, *value.value, *low.value, *high.value};
+  input_ranges_[node.span.begin] = {
+      node.span, std::string(range_text->value), dimension, *value.value, *low.value, *high.value};
   return value;
 }
 
-/// A name, or a map from one of the words to names.
-bool Checker::bundle(const Node& node, const Parameter& p, std::vector<Bundle>& found) {
-  if (node.kind == Node::Kind::scalar) {
-    found.push_back({{}, {{node.text, node.place}}, node.place});
+/// Appends one item to `found`: a bare name, or a one-key map such as {any: [a, b]}.
+bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p,
+                                       std::vector<TaggedNames>& found) {
+  if (node.kind == YamlValue::Kind::scalar) {
+    found.push_back({{}, {{node.text, node.span}}, node.span});
     return true;
   }
-  const bool one = node.kind == Node::Kind::map && node.entries.size() == 1;
-  const auto word = one ? std::ranges::find(p.words, node.entries[0].key.text) : p.words.end();
-  if (word == p.words.end()) {
-    diagnostics_.add(
-        one ? node.entries[0].key.place : node.place,
-        fmt::format("'{}' is {}; expected {}", p.key, node.described(), expected_of(p)),
-        one ? suggest(node.entries[0].key.text, p.words) : std::string());
+  const bool has_one_key = node.kind == YamlValue::Kind::map && node.entries.size() == 1;
+  const auto tag =
+      has_one_key ? std::ranges::find(p.keywords, node.entries[0].key.text) : p.keywords.end();
+  if (tag == p.keywords.end()) {
+    diagnostics_.add_error(
+        has_one_key ? node.entries[0].key.span : node.span,
+        fmt::format("'{}' is {}; expected {}", p.key, node.describe(), describe_expected(p)),
+        has_one_key ? suggestion_for(node.entries[0].key.text, p.keywords) : std::string());
     return false;
   }
-  const Node& names = node.entries[0].value;
-  Bundle bundle{*word, {}, node.place};
-  if (names.kind == Node::Kind::scalar) bundle.names.push_back({names.text, names.place});
-  for (const Node& item : names.items) {
-    if (item.kind != Node::Kind::scalar) {
-      return refuse(item, *word, fmt::format("the name of a {}", p.refers_to), {});
+  const YamlValue& names = node.entries[0].value;
+  TaggedNames tagged{*tag, {}, node.span};
+  if (names.kind == YamlValue::Kind::scalar) tagged.names.push_back({names.text, names.span});
+  for (const YamlValue& item : names.items) {
+    if (item.kind != YamlValue::Kind::scalar) {
+      return fail(item, *tag, fmt::format("the name of a {}", p.refers_to), {});
     }
-    bundle.names.push_back({item.text, item.place});
+    tagged.names.push_back({item.text, item.span});
   }
-  if (bundle.names.empty()) {
-    return refuse(names, *word, fmt::format("a list of names of {}", plural(p.refers_to)), {});
+  if (tagged.names.empty()) {
+    return fail(names, *tag, fmt::format("a list of names of {}", pluralise(p.refers_to)), {});
   }
-  found.push_back(std::move(bundle));
+  found.push_back(std::move(tagged));
   return true;
 }
 
-std::optional<Setting> Checker::of_default(const Parameter& p) {
+std::optional<Setting> SchemaChecker::default_setting(const Parameter& p) {
   if (p.default_text.empty()) return std::nullopt;
   Setting setting;
   setting.is_default = true;
-  const bool ok = value({Node::Kind::scalar, p.default_text}, p, setting);
+  const bool ok = check_value({YamlValue::Kind::scalar, p.default_text}, p, setting);
   CHECK(ok, "the default of '{}' is not a value of it: {}", p.key, p.default_text);
   return setting;
 }
 
-void Checker::entry(const Node& key, const Node& child, const Parameter& p, Settings& settings) {
-  if (!p.later.empty()) {
-    diagnostics_.add(key.place,
-                     fmt::format("'{}' is not supported yet: it comes with {}", p.key, p.later));
+void SchemaChecker::check_entry(const YamlValue& key, const YamlValue& child, const Parameter& p,
+                                Settings& settings) {
+  if (!p.missing_feature.empty()) {
+    diagnostics_.add_error(key.span, fmt::format("'{}' is not supported yet: it comes with {}",
+                                                 p.key, p.missing_feature));
     return;
   }
-  if (child.kind == Node::Kind::null && p.type != Type::table) {
-    diagnostics_.add(key.place,
-                     fmt::format("'{}' has no value; expected {}", p.key, expected_of(p)));
-    settings.refused.emplace(p.key, of_default(p).value_or(Setting{}));
+  if (child.kind == YamlValue::Kind::null && p.type != ValueType::table) {
+    diagnostics_.add_error(
+        key.span, fmt::format("'{}' has no value; expected {}", p.key, describe_expected(p)));
+    settings.invalid.emplace(p.key, default_setting(p).value_or(Setting{}));
     return;
   }
   Setting setting;
-  setting.place = child.place;
-  setting.key_place = key.place;
+  setting.span = child.span;
+  setting.key_span = key.span;
   bool ok = true;
-  if (child.kind == Node::Kind::null) {
-    setting.value = std::vector<Entry>{};
+  if (child.kind == YamlValue::Kind::null) {
+    setting.value = std::vector<TableEntry>{};
   } else {
-    const bool folded =
-        p.type != Type::text && child.text.find_first_of("\n\t") != std::string::npos;
-    ok = folded ? value(in_one_line(child), p, setting) : value(child, p, setting);
+    const bool is_multiline =
+        p.type != ValueType::text && child.text.find_first_of("\n\t") != std::string::npos;
+    ok = is_multiline ? check_value(to_single_line(child), p, setting)
+                      : check_value(child, p, setting);
   }
   if (ok) {
     settings.values.emplace(p.key, std::move(setting));
   } else {
-    settings.refused.emplace(p.key, of_default(p).value_or(Setting{}));
+    settings.invalid.emplace(p.key, default_setting(p).value_or(Setting{}));
   }
 }
 
-/// `given`: keys, also those whose value is wrong: reported once is enough.
-void Checker::missing(const Record& record, const std::vector<std::string>& given, Place place,
-                      const std::string& what, Settings& settings) {
-  const auto is_given = [&](const std::string& key) { return contains(given, key); };
-  for (const auto& set : record.exactly_one_of) {
-    std::vector<std::string> some;
-    std::ranges::copy_if(set, std::back_inserter(some), is_given);
-    if (some.empty()) {
-      diagnostics_.add(place, fmt::format("{} needs one of {}", what, spoken_list(set)));
-    } else if (some.size() > 1) {
-      diagnostics_.add(
-          place, fmt::format("{} has {}; expected one of them", what, spoken_list(some, " and ")));
+/// `given_keys` includes keys with invalid values, so that they are not also reported as missing.
+void SchemaChecker::check_missing_keys(const MapSchema& schema,
+                                       const std::vector<std::string>& given_keys, SourceSpan span,
+                                       const std::string& label, Settings& settings) {
+  const auto is_given = [&](const std::string& key) { return contains(given_keys, key); };
+  for (const auto& alternatives : schema.exactly_one_of) {
+    std::vector<std::string> given_in_set;
+    std::ranges::copy_if(alternatives, std::back_inserter(given_in_set), is_given);
+    if (given_in_set.empty()) {
+      diagnostics_.add_error(span,
+                             fmt::format("{} needs one of {}", label, format_list(alternatives)));
+    } else if (given_in_set.size() > 1) {
+      diagnostics_.add_error(span, fmt::format("{} has {}; expected one of them", label,
+                                               format_list(given_in_set, " and ")));
     }
   }
-  for (const Parameter& p : record.parameters) {
-    if (!p.today.empty() && is_given(p.key) && is_given(p.today)) {
-      diagnostics_.add(place,
-                       fmt::format("{} has {} and {}; expected one of them", what, p.today, p.key));
+  for (const Parameter& p : schema.parameters) {
+    if (!p.replaced_by.empty() && is_given(p.key) && is_given(p.replaced_by)) {
+      diagnostics_.add_error(
+          span, fmt::format("{} has {} and {}; expected one of them", label, p.replaced_by, p.key));
     }
-    const auto in_its_place = [&](const Parameter& other) {
-      return other.today == p.key && is_given(other.key);
+    const auto is_given_alias = [&](const Parameter& other) {
+      return other.replaced_by == p.key && is_given(other.key);
     };
-    if (!p.later.empty() || is_given(p.key)) continue;
-    if (p.required && std::ranges::none_of(record.parameters, in_its_place)) {
-      std::string message = fmt::format("{} has no '{}'; expected {}", what, p.key, expected_of(p));
-      p.type == Type::table ? diagnostics_.lack(place, std::move(message))
-                            : diagnostics_.add(place, std::move(message));
-    } else if (auto setting = of_default(p)) {
+    if (!p.missing_feature.empty() || is_given(p.key)) continue;
+    if (p.is_required && std::ranges::none_of(schema.parameters, is_given_alias)) {
+      std::string message =
+          fmt::format("{} has no '{}'; expected {}", label, p.key, describe_expected(p));
+      p.type == ValueType::table ? diagnostics_.add_missing_section(span, std::move(message))
+                                 : diagnostics_.add_error(span, std::move(message));
+    } else if (auto setting = default_setting(p)) {
       settings.values.emplace(p.key, std::move(*setting));
     }
   }
 }
 
-void Checker::source(const Node& node) {
-  if (node.kind == Node::Kind::sequence) refuse(node, "source", "a text, or a map of texts", {});
+void SchemaChecker::check_source(const YamlValue& node) {
+  if (node.kind == YamlValue::Kind::sequence) fail(node, "source", "a text, or a map of texts", {});
   for (const auto& [key, text] : node.entries) {
-    if (text.kind != Node::Kind::scalar) refuse(text, key.text, "the text of its source", {});
+    if (text.kind != YamlValue::Kind::scalar) fail(text, key.text, "the text of its source", {});
   }
 }
 
-Settings Checker::record(const Node& node, const Record& record, const std::string& what) {
+Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema,
+                                  const std::string& label) {
   Settings settings;
-  settings.place = node.place;
-  if (node.kind != Node::Kind::map && node.kind != Node::Kind::null) {
-    const std::string map = node.quoted ? std::string() : map_without_spaces(node.text);
-    diagnostics_.add(node.place, fmt::format("{} is {}; expected a map", what, node.described()),
-                     map.empty() ? map : "write " + map);
+  settings.span = node.span;
+  if (node.kind != YamlValue::Kind::map && node.kind != YamlValue::Kind::null) {
+    const std::string map = node.is_quoted ? std::string() : suggest_flow_map(node.text);
+    diagnostics_.add_error(node.span,
+                           fmt::format("{} is {}; expected a map", label, node.describe()),
+                           map.empty() ? map : "write " + map);
     return settings;
   }
   std::vector<std::string> given;
   for (const auto& [key, child] : node.entries) {
-    if (const Parameter* const p = find_parameter(record, key.text)) {
-      if (is_written_null(child) && !p->required && p->type != Type::table) continue;
+    if (const Parameter* const p = find_parameter(schema, key.text)) {
+      if (is_explicit_null(child) && !p->is_required && p->type != ValueType::table) continue;
       given.push_back(p->key);
-      entry(key, child, *p, settings);
+      check_entry(key, child, *p, settings);
       continue;
     }
     if (key.text == "source") {
-      source(child);
+      check_source(child);
       continue;
     }
     std::vector<std::string> keys{"source"};
-    std::vector<std::string> left;  // that the map does not have
-    for (const Parameter& p : record.parameters) {
-      if (!p.later.empty()) continue;
+    std::vector<std::string> absent_keys;  // keys that could still be added
+    for (const Parameter& p : schema.parameters) {
+      if (!p.missing_feature.empty()) continue;
       keys.push_back(p.key);
-      if (node.find(p.key) == nullptr && p.today.empty()) left.push_back(p.key);
+      if (node.find(p.key) == nullptr && p.replaced_by.empty()) absent_keys.push_back(p.key);
     }
-    const std::string near = nearest(key.text, keys);
-    if (near == "source") left = {near};
-    diagnostics_.add(key.place, fmt::format("unknown key '{}' in {}", key.text, what),
-                     node.find(near) != nullptr ? "" : suggest(key.text, left));
+    const std::string closest = closest_name(key.text, keys);
+    if (closest == "source") absent_keys = {closest};
+    diagnostics_.add_error(
+        key.span, fmt::format("unknown key '{}' in {}", key.text, label),
+        node.find(closest) != nullptr ? "" : suggestion_for(key.text, absent_keys));
   }
-  missing(record, given, {node.place.begin, node.place.begin + 1}, what, settings);
+  check_missing_keys(schema, given, {node.span.begin, node.span.begin + 1}, label, settings);
   return settings;
 }
 
-std::vector<Entry> Checker::table(const Node& node, const Record& record, const std::string& what) {
-  std::vector<Entry> entries;
-  if (node.kind != Node::Kind::map) {
-    if (node.kind != Node::Kind::null) {
-      diagnostics_.add(node.place,
-                       fmt::format("'{}' is {}; expected a map of names", what, node.described()));
+std::vector<TableEntry> SchemaChecker::check_table(const YamlValue& node, const MapSchema& schema,
+                                                   const std::string& label) {
+  std::vector<TableEntry> entries;
+  if (node.kind != YamlValue::Kind::map) {
+    if (node.kind != YamlValue::Kind::null) {
+      diagnostics_.add_error(
+          node.span, fmt::format("'{}' is {}; expected a map of names", label, node.describe()));
     }
     return entries;
   }
   for (const auto& [key, child] : node.entries) {
-    name(key);
-    Node empty;
-    empty.place = key.place;
-    const std::string one = fmt::format("{} '{}'", record.name, key.text);
-    const Node& map = child.kind == Node::Kind::null ? empty : child;
-    entries.push_back({{key.text, key.place}, this->record(map, record, one)});
+    check_name(key);
+    YamlValue empty;
+    empty.span = key.span;
+    const std::string entry_label = fmt::format("{} '{}'", schema.name, key.text);
+    const YamlValue& map = child.kind == YamlValue::Kind::null ? empty : child;
+    entries.push_back({{key.text, key.span}, this->check_map(map, schema, entry_label)});
   }
   return entries;
 }

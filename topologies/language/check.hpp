@@ -1,4 +1,4 @@
-// Checks located values against their declaration and types them.
+// Validates YAML values against their declared keys and converts them to typed `Settings`.
 #pragma once
 
 #include <map>
@@ -6,80 +6,83 @@
 
 #include "models/declarations/declaration.hpp"
 #include "topologies/language/diagnostic.hpp"
-#include "topologies/language/law_text.hpp"
+#include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines {
 
-/// A range that a document gives around a value: where the value stands, as written.
-struct Doubt {
-  Place place;
-  std::string text;  ///< of the value alone: "90d"
+/// The uncertainty range of an input value, as in "90d (60d..150d)".
+struct InputRange {
+  SourceSpan span;
+  std::string value_text;  ///< the value without its range, e.g. "90d"
   Dimension dimension = Dimension::duration;
-  double value = 0.0;  ///< in SI units, as the next two
+  double value = 0.0;  ///< in SI units, like `low` and `high`
   double low = 0.0;
   double high = 0.0;
-  std::string before = {};  ///< of a law: what stands around the value
-  std::string after = {};
+  std::string prefix = {};  ///< inside a distribution: the text before the value
+  std::string suffix = {};
 };
 
-class Checker {
+class SchemaChecker {
  public:
-  Checker(Diagnostics& diagnostics, FileReader files)
-      : diagnostics_(diagnostics), files_(std::move(files)) {}
+  SchemaChecker(Diagnostics& diagnostics, FileReader read_file)
+      : diagnostics_(diagnostics), read_file_(std::move(read_file)) {}
 
-  /// The settings of a map. `what` names it in messages: "component 'web-1'". Absent keys get
-  /// their defaults; what is wrong is reported and left out.
-  Settings record(const Node& node, const Record& record, const std::string& what);
-  /// The entries of a map from names of the user's.
-  std::vector<Entry> table(const Node& node, const Record& record, const std::string& what);
-  /// A name that a user gives: no blanks, and none of / : * ? [ ] { } , # quotes.
-  bool name(const Node& node);
-  /// All that were met, by place.
-  const std::map<std::uint32_t, Doubt>& doubts() const { return doubts_; }
+  /// Converts a map to settings and fills in defaults. Invalid values are reported and left out.
+  /// `label` names the map in messages, e.g. "component 'web-1'".
+  Settings check_map(const YamlValue& node, const MapSchema& schema, const std::string& label);
+  /// Converts a map whose keys are user-chosen names, and whose values each follow `schema`.
+  std::vector<TableEntry> check_table(const YamlValue& node, const MapSchema& schema,
+                                      const std::string& label);
+  /// Returns true if `node` is a valid name, e.g. without spaces or slashes. Otherwise reports it.
+  bool check_name(const YamlValue& node);
+  /// Returns the uncertainty ranges found so far, by source offset.
+  const std::map<std::uint32_t, InputRange>& input_ranges() const { return input_ranges_; }
 
  private:
-  /// A law without the range of doubt behind one of its times: weibull(shape=1.4 mean=800d
-  /// (700d..900d)).
-  std::string law_without_doubt(const Node& node);
-  /// The value of a quantity, with its range of doubt, if it has one.
-  Parsed<double> doubtful(const Node& node, Dimension dimension);
-  // Each sets the value; false, and told, if it is not what the parameter takes.
-  bool value(const Node& node, const Parameter& parameter, Setting& setting);
-  bool take(const Node& node, const Parameter& parameter, const Parsed<double>& parsed,
-            Setting& setting);
-  bool quantity(const Node& node, const Parameter& parameter, Setting& setting);
-  bool word(const Node& node, const Parameter& parameter, Setting& setting);
-  bool numbers(const Node& node, const Parameter& parameter, Setting& setting);
-  bool law(const Node& node, const Parameter& parameter, Setting& setting);
-  bool names(const Node& node, const Parameter& parameter, Setting& setting);
-  bool bundles(const Node& node, const Parameter& parameter, Setting& setting);
-  bool choice(const Node& node, const Parameter& parameter, Setting& setting);
-  bool list(const Node& node, const Parameter& parameter, Setting& setting);
-  bool positions(const Node& node, Setting& setting);
-  /// The key `source`, which every map may have and no setting holds.
-  void source(const Node& node);
-  /// What stands under one key.
-  void entry(const Node& key, const Node& child, const Parameter& parameter, Settings& settings);
-  void missing(const Record& record, const std::vector<std::string>& given, Place place,
-               const std::string& what, Settings& settings);
-  /// False.
-  bool refuse(const Node& node, const Parameter& parameter, const std::string& hint);
-  bool bundle(const Node& node, const Parameter& parameter, std::vector<Bundle>& bundles);
-  bool refuse(const Node& node, const std::string& key, const std::string& expected,
-              const std::string& hint);
-  std::optional<Setting> of_default(const Parameter& parameter);
-  bool in_range(const Node& node, const Parameter& parameter, double value);
+  /// Records the uncertainty range in a distribution such as "weibull(shape=1.4 mean=800d
+  /// (700d..900d))", and returns the text without that range.
+  std::string extract_input_range(const YamlValue& node);
+  /// Parses a quantity, and records its uncertainty range if it has one.
+  ParseResult<double> parse_with_range(const YamlValue& node, Dimension dimension);
+  // Each of these stores the value in `out`, or reports an error and returns false.
+  bool check_value(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool store_number(const YamlValue& node, const Parameter& parameter,
+                    const ParseResult<double>& parsed, Setting& out);
+  bool check_quantity(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_keyword(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_numbers(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_distribution(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_names(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_tagged_list(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_choice(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_list(const YamlValue& node, const Parameter& parameter, Setting& out);
+  bool check_positions(const YamlValue& node, Setting& out);
+  /// Checks the `source` key, which any map may have but which is not stored as a setting.
+  void check_source(const YamlValue& node);
+  /// Checks the value `child` of one key, and adds it to `settings` as valid or invalid.
+  void check_entry(const YamlValue& key, const YamlValue& child, const Parameter& parameter,
+                   Settings& settings);
+  void check_missing_keys(const MapSchema& schema, const std::vector<std::string>& given_keys,
+                          SourceSpan span, const std::string& label, Settings& settings);
+  /// Reports that `node` is not a valid value for `parameter`. Always returns false.
+  bool fail(const YamlValue& node, const Parameter& parameter, const std::string& hint);
+  bool check_tagged_names(const YamlValue& node, const Parameter& parameter,
+                          std::vector<TaggedNames>& found);
+  bool fail(const YamlValue& node, const std::string& key, const std::string& expected,
+            const std::string& hint);
+  std::optional<Setting> default_setting(const Parameter& parameter);
+  bool check_range(const YamlValue& node, const Parameter& parameter, double value);
 
   Diagnostics& diagnostics_;
-  FileReader files_;
-  std::map<std::uint32_t, Doubt> doubts_;
-  /// Equal laws are one object, so that their draws can be made together.
-  std::map<std::string, LawResult> laws_;
-  std::map<double, LawPtr> exponentials_;
+  FileReader read_file_;
+  std::map<std::uint32_t, InputRange> input_ranges_;
+  /// Equal distributions share one object, so that their samples can be drawn in batches.
+  std::map<std::string, ParsedDistribution> distribution_cache_;
+  std::map<double, DistributionPtr> exponential_by_mean_;
 };
 
-/// "a duration or a distribution", "one of crash, hang": what a parameter takes.
-std::string expected_of(const Parameter& parameter);
+/// Describes the values that `parameter` accepts, e.g. "a duration" or "a list of numbers".
+std::string describe_expected(const Parameter& parameter);
 
 }  // namespace nines

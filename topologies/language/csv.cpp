@@ -8,223 +8,231 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kHeadBytes = 65536;  // enough to choose the separator by
-constexpr char kBlanks = ' ';              // any number of them
-constexpr char kWideBlanks = '\v';         // two or more: one is text
+constexpr std::size_t kSniffBytes = 65536;   // enough to detect the separator
+constexpr char kSpaceSeparator = ' ';        // stands for one or more spaces
+constexpr char kMultiSpaceSeparator = '\v';  // stands for two or more spaces
 
 bool is_padding(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\0'; }
-bool is_of_blanks(char separator) { return separator == kBlanks || separator == kWideBlanks; }
-bool is_digit_of_cell(char c) { return c >= '0' && c <= '9'; }
+bool is_space_separator(char separator) {
+  return separator == kSpaceSeparator || separator == kMultiSpaceSeparator;
+}
+bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
 
-/// No line that is drawn: "---", "+-----+", ";;;".
-bool says_something(std::string_view text) {
+/// Returns false for empty text and for ruling such as "---", "+-----+" or ";;;".
+bool has_cell_content(std::string_view text) {
   return text.find_first_not_of("-=_+:|;,. \t") != std::string_view::npos;
 }
 
-/// "12" of "12,5" and "5", "5d" behind the comma.
-bool is_whole(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), is_digit_of_cell);
+bool is_all_digits(std::string_view text) {
+  return !text.empty() && std::all_of(text.begin(), text.end(), is_ascii_digit);
 }
 bool begins_with_digit(std::string_view text) {
-  return !text.empty() && is_digit_of_cell(text.front());
+  return !text.empty() && is_ascii_digit(text.front());
 }
 
 }  // namespace
 
-CellTable::CellTable(std::string_view text, CommaIn comma) : text_(text) {
-  // Excel's own line: "sep=;".
-  const std::string_view first = text.substr(0, text.find('\n'));
-  if (first.size() >= 5 && first.size() <= 8 && (first.starts_with("sep=") || first[0] == '"')) {
-    const std::size_t at = first.find("sep=");
-    if (at <= 1) {
-      separator_ = first[at + 4];
-      begin_ = std::min(first.size() + 1, text.size());
+CsvTable::CsvTable(std::string_view text, CommaRole comma) : text_(text) {
+  // Excel may declare the separator in the first line: "sep=;".
+  const std::string_view first_line = text.substr(0, text.find('\n'));
+  if (first_line.size() >= 5 && first_line.size() <= 8 &&
+      (first_line.starts_with("sep=") || first_line[0] == '"')) {
+    const std::size_t pos = first_line.find("sep=");
+    if (pos <= 1) {
+      separator_ = first_line[pos + 4];
+      data_offset_ = std::min(first_line.size() + 1, text.size());
     }
   }
   if (separator_ == 0) choose_separator(comma);
-  read(separator_, text_.size());
+  parse_rows(separator_, text_.size());
 }
 
-void CellTable::choose_separator(CommaIn comma) {
-  std::size_t head = std::min(text_.size(), kHeadBytes);
-  if (head < text_.size()) {
-    const std::size_t line = text_.rfind('\n', head);
-    head = line == std::string_view::npos ? text_.size() : line;
+void CsvTable::choose_separator(CommaRole comma) {
+  std::size_t sniff_end = std::min(text_.size(), kSniffBytes);
+  if (sniff_end < text_.size()) {
+    const std::size_t line_end = text_.rfind('\n', sniff_end);
+    sniff_end = line_end == std::string_view::npos ? text_.size() : line_end;
   }
-  std::size_t most = 0;
+  std::size_t best_count = 0;
   char best = 0;
   const auto consider = [&](char separator) {
-    read(separator, head);
+    parse_rows(separator, sniff_end);
     std::map<std::size_t, std::size_t> widths;
-    for (const Row& row : rows_) {
-      if (row.width > 1) ++widths[row.width];
+    for (const RowExtent& row : rows_) {
+      if (row.cell_count > 1) ++widths[row.cell_count];
     }
     for (const auto& [width, count] : widths) {
-      if (count <= most) continue;
-      most = count;
+      if (count <= best_count) continue;
+      best_count = count;
       best = separator;
     }
   };
   for (const char separator : {'\t', ';', '|', ','}) consider(separator);
   if (best == ',') {
-    read(',', head);
+    parse_rows(',', sniff_end);
     if (has_decimal_commas(comma)) best = 0;
   } else if (best == 0) {
-    // Columns with blanks between them, as R and gnuplot have them; "3 h 20 min" is one cell.
-    consider(kBlanks);
-    consider(kWideBlanks);
-    if (best != 0) read(best, head);
-    std::size_t times = 0;
-    for (const Row& row : rows_) {
-      const Cell& first = cells_[row.first];
-      const Cell& last = cells_[row.first + row.width - 1U];
+    // Try space-separated columns, as in R and gnuplot, but keep "3 h 20 min" as one cell.
+    consider(kSpaceSeparator);
+    consider(kMultiSpaceSeparator);
+    if (best != 0) parse_rows(best, sniff_end);
+    std::size_t duration_rows = 0;
+    for (const RowExtent& row : rows_) {
+      const RawCell& first = cells_[row.first_cell];
+      const RawCell& last = cells_[row.first_cell + row.cell_count - 1U];
       const std::string_view line =
           text_.substr(first.begin, last.begin + last.length - first.begin);
-      times += time_of_cell(line, DecimalMark::point, 0.0) ? 1 : 0;
+      duration_rows += parse_cell_duration(line, DecimalMark::point, 0.0) ? 1 : 0;
     }
-    // R has no name above those of the rows.
-    const bool most_rows = most > 0 && 5 * (most + 1) >= 4 * rows_.size();
-    if (!most_rows || 2 * times >= rows_.size()) best = 0;
+    // The +1 allows for R's header, which has no cell above the row names.
+    const bool fits_most_rows = best_count > 0 && 5 * (best_count + 1) >= 4 * rows_.size();
+    if (!fits_most_rows || 2 * duration_rows >= rows_.size()) best = 0;
   }
   separator_ = best;
 }
 
-/// One column of numbers with decimal commas, below its name or without one.
-bool CellTable::has_decimal_commas(CommaIn comma) {
-  const auto text = [&](const Row& row, std::size_t i) {
-    const Cell& cell = cells_[row.first + i];
-    return cell.quoted != 0 ? std::string_view("\"") : text_.substr(cell.begin, cell.length);
+/// Returns true if the text is a single column of numbers with decimal commas, with optional
+/// header.
+bool CsvTable::has_decimal_commas(CommaRole comma) {
+  const auto text = [&](const RowExtent& row, std::size_t i) {
+    const RawCell& cell = cells_[row.first_cell + i];
+    return cell.is_quoted != 0 ? std::string_view("\"") : text_.substr(cell.begin, cell.length);
   };
   std::size_t pairs = 0;
-  bool flags = true;  // all behind the comma is 0 or 1: whether it has ended
-  bool named = false;
+  bool all_flags = true;  // only 0 or 1 follows the comma, which suggests a status column
+  bool has_header = false;
   for (std::size_t r = 0; r < rows_.size(); ++r) {
-    const Row& row = rows_[r];
-    const std::string_view whole = text(row, 0);
-    if (r == 0 && row.width == 1 && !begins_with_digit(whole)) {
-      named = true;
+    const RowExtent& row = rows_[r];
+    const std::string_view integer_part = text(row, 0);
+    if (r == 0 && row.cell_count == 1 && !begins_with_digit(integer_part)) {
+      has_header = true;
       continue;
     }
-    if (row.width > 2 || !is_whole(whole)) return false;
-    if (row.width == 1) continue;
-    const std::string_view part = text(row, 1);
-    if (!begins_with_digit(part)) return false;
-    flags = flags && (part == "0" || part == "1");
+    if (row.cell_count > 2 || !is_all_digits(integer_part)) return false;
+    if (row.cell_count == 1) continue;
+    const std::string_view fraction_part = text(row, 1);
+    if (!begins_with_digit(fraction_part)) return false;
+    all_flags = all_flags && (fraction_part == "0" || fraction_part == "1");
     ++pairs;
   }
-  if (pairs == 0 || comma == CommaIn::row) return false;
-  if (named || comma == CommaIn::number) return true;
-  // With a unit behind the figures it is a number: "4,5h".
-  doubtful_ = !flags && is_whole(text(rows_.front(), rows_.front().width - 1U));
-  return !flags;
+  if (pairs == 0 || comma == CommaRole::separator) return false;
+  if (has_header || comma == CommaRole::decimal_mark) return true;
+  // A trailing unit, as in "4,5h", shows that the comma is a decimal mark.
+  is_comma_ambiguous_ =
+      !all_flags && is_all_digits(text(rows_.front(), rows_.front().cell_count - 1U));
+  return !all_flags;
 }
 
-void CellTable::read(char separator, std::size_t end) {
+void CsvTable::parse_rows(char separator, std::size_t end) {
   cells_.clear();
   rows_.clear();
-  plain_.clear();
-  unclosed_.reset();
-  const std::string_view whole = text_;
-  text_ = whole.substr(0, end);
-  bool gap = false;
-  for (std::size_t at = begin_; at < text_.size() && !unclosed_;) {
+  unescaped_by_offset_.clear();
+  unclosed_quote_.reset();
+  const std::string_view full_text = text_;
+  text_ = full_text.substr(0, end);
+  bool after_empty_line = false;
+  for (std::size_t pos = data_offset_; pos < text_.size() && !unclosed_quote_;) {
     const auto first = static_cast<std::uint32_t>(cells_.size());
-    bool some = false;
+    bool has_content = false;
     while (true) {
-      at = read_cell(separator, at);
-      const Cell& cell = cells_.back();
-      some = some || cell.quoted != 0 || says_something(text_.substr(cell.begin, cell.length));
-      if (at >= text_.size() || text_[at] == '\n') break;
-      if (!is_of_blanks(separator)) ++at;
+      pos = parse_cell(separator, pos);
+      const RawCell& cell = cells_.back();
+      has_content = has_content || cell.is_quoted != 0 ||
+                    has_cell_content(text_.substr(cell.begin, cell.length));
+      if (pos >= text_.size() || text_[pos] == '\n') break;
+      if (!is_space_separator(separator)) ++pos;
     }
-    ++at;
-    if (some) {
-      rows_.push_back(
-          {first, static_cast<std::uint32_t>(cells_.size() - first) & 0x7FFFFFFFU, gap ? 1U : 0U});
+    ++pos;
+    if (has_content) {
+      rows_.push_back({first, static_cast<std::uint32_t>(cells_.size() - first) & 0x7FFFFFFFU,
+                       after_empty_line ? 1U : 0U});
     } else {
       cells_.resize(first);
     }
-    gap = !some;
+    after_empty_line = !has_content;
   }
-  text_ = whole;
+  text_ = full_text;
 }
 
-bool CellTable::ends_cell(char separator, std::size_t at) const {
-  return at >= text_.size() || text_[at] == '\n' || text_[at] == separator ||
-         (separator == kBlanks && is_padding(text_[at])) ||
-         (separator == kWideBlanks && is_padding(text_[at]) &&
-          (at + 1 == text_.size() || is_padding(text_[at + 1]) || text_[at + 1] == '\n'));
+bool CsvTable::is_cell_end(char separator, std::size_t pos) const {
+  return pos >= text_.size() || text_[pos] == '\n' || text_[pos] == separator ||
+         (separator == kSpaceSeparator && is_padding(text_[pos])) ||
+         (separator == kMultiSpaceSeparator && is_padding(text_[pos]) &&
+          (pos + 1 == text_.size() || is_padding(text_[pos + 1]) || text_[pos + 1] == '\n'));
 }
 
-std::size_t CellTable::read_cell(char separator, std::size_t at) {
-  while (at < text_.size() && text_[at] != separator && is_padding(text_[at])) ++at;
-  while (is_of_blanks(separator) && at < text_.size() && is_padding(text_[at])) ++at;
-  if (at < text_.size() && text_[at] == '"') {
-    if (const auto behind = read_quoted(separator, at)) return *behind;
+std::size_t CsvTable::parse_cell(char separator, std::size_t pos) {
+  while (pos < text_.size() && text_[pos] != separator && is_padding(text_[pos])) ++pos;
+  while (is_space_separator(separator) && pos < text_.size() && is_padding(text_[pos])) ++pos;
+  if (pos < text_.size() && text_[pos] == '"') {
+    if (const auto next = parse_quoted_cell(separator, pos)) return *next;
   }
-  const std::size_t begin = at;
-  while (!ends_cell(separator, at)) ++at;
-  std::size_t end = at;
+  const std::size_t begin = pos;
+  while (!is_cell_end(separator, pos)) ++pos;
+  std::size_t end = pos;
   while (end > begin && is_padding(text_[end - 1])) --end;
   cells_.push_back({static_cast<std::uint32_t>(begin),
                     static_cast<std::uint32_t>(end - begin) & 0x3FFFFFFFU, 0, 0});
-  while (is_of_blanks(separator) && at < text_.size() && is_padding(text_[at])) ++at;
-  return at;
+  while (is_space_separator(separator) && pos < text_.size() && is_padding(text_[pos])) ++pos;
+  return pos;
 }
 
-/// Nothing if the quote is text: "3.5" disk.
-std::optional<std::size_t> CellTable::read_quoted(char separator, std::size_t at) {
-  const std::size_t begin = at + 1;
-  bool doubled = false;
+/// Returns nullopt if the quotes are part of an unquoted cell, as in: "3.5" disk.
+std::optional<std::size_t> CsvTable::parse_quoted_cell(char separator, std::size_t pos) {
+  const std::size_t begin = pos + 1;
+  bool has_escapes = false;
   std::size_t end = begin;
   while (true) {
     end = text_.find('"', end);
     if (end == std::string_view::npos) break;
     if (end + 1 < text_.size() && text_[end + 1] == '"') {
-      doubled = true;
+      has_escapes = true;
       end += 2;
-    } else if (end > begin && text_[end - 1] == '\\' && !ends_cell(separator, end + 1)) {
-      doubled = true;  // as MySQL writes it
+    } else if (end > begin && text_[end - 1] == '\\' && !is_cell_end(separator, end + 1)) {
+      has_escapes = true;  // MySQL escapes a quote with a backslash
       ++end;
     } else {
       break;
     }
   }
-  std::size_t behind = end == std::string_view::npos ? text_.size() : end + 1;
-  while (behind < text_.size() && !ends_cell(separator, behind) && is_padding(text_[behind])) {
-    ++behind;
+  std::size_t next = end == std::string_view::npos ? text_.size() : end + 1;
+  while (next < text_.size() && !is_cell_end(separator, next) && is_padding(text_[next])) {
+    ++next;
   }
-  if (end == std::string_view::npos || !ends_cell(separator, behind)) {
-    const std::size_t line = std::min(text_.find('\n', at), text_.size());
-    if (end != std::string_view::npos && end < line) return std::nullopt;
-    unclosed_ = Place{static_cast<std::uint32_t>(at), static_cast<std::uint32_t>(line)};
-    cells_.push_back({static_cast<std::uint32_t>(at), 1, 1, 0});
+  if (end == std::string_view::npos || !is_cell_end(separator, next)) {
+    const std::size_t line_end = std::min(text_.find('\n', pos), text_.size());
+    if (end != std::string_view::npos && end < line_end) return std::nullopt;
+    unclosed_quote_ =
+        SourceSpan{static_cast<std::uint32_t>(pos), static_cast<std::uint32_t>(line_end)};
+    cells_.push_back({static_cast<std::uint32_t>(pos), 1, 1, 0});
     return text_.size();
   }
   cells_.push_back({static_cast<std::uint32_t>(begin),
-                    static_cast<std::uint32_t>(end - begin) & 0x3FFFFFFFU, 1, doubled ? 1U : 0U});
-  if (doubled) {
-    std::string plain;
+                    static_cast<std::uint32_t>(end - begin) & 0x3FFFFFFFU, 1,
+                    has_escapes ? 1U : 0U});
+  if (has_escapes) {
+    std::string unescaped;
     for (std::size_t i = begin; i < end; ++i) {
       if ((text_[i] == '"' || text_[i] == '\\') && i + 1 < end && text_[i + 1] == '"') ++i;
-      plain += text_[i];
+      unescaped += text_[i];
     }
-    plain_.emplace(static_cast<std::uint32_t>(begin), std::move(plain));
+    unescaped_by_offset_.emplace(static_cast<std::uint32_t>(begin), std::move(unescaped));
   }
-  return behind;
+  return next;
 }
 
-TableCell CellTable::cell(std::size_t row, std::size_t column) const {
-  const Row& of = rows_[row];
-  if (column >= of.width) {
-    const Cell& last = cells_[of.first + of.width - 1U];
+CsvCell CsvTable::cell(std::size_t row, std::size_t column) const {
+  const RowExtent& extent = rows_[row];
+  if (column >= extent.cell_count) {
+    const RawCell& last = cells_[extent.first_cell + extent.cell_count - 1U];
     const std::uint32_t end = last.begin + last.length;
     return {{}, {end, end}, false};
   }
-  const Cell& cell = cells_[of.first + column];
-  std::string_view text = cell.doubled != 0 ? std::string_view(plain_.find(cell.begin)->second)
-                                            : text_.substr(cell.begin, cell.length);
-  if (cell.quoted != 0) {
+  const RawCell& cell = cells_[extent.first_cell + column];
+  std::string_view text = cell.has_escapes != 0
+                              ? std::string_view(unescaped_by_offset_.find(cell.begin)->second)
+                              : text_.substr(cell.begin, cell.length);
+  if (cell.is_quoted != 0) {
     while (!text.empty() && (is_padding(text.front()) || text.front() == '\n'))
       text.remove_prefix(1);
     while (!text.empty() && (is_padding(text.back()) || text.back() == '\n')) text.remove_suffix(1);
@@ -232,15 +240,16 @@ TableCell CellTable::cell(std::size_t row, std::size_t column) const {
   if (text.size() > 1 && text.front() == '\'' && text.back() == '\'') {
     text = text.substr(1, text.size() - 2);
   }
-  return {text, {cell.begin, cell.begin + cell.length}, cell.quoted != 0};
+  return {text, {cell.begin, cell.begin + cell.length}, cell.is_quoted != 0};
 }
 
-std::string what_else(std::string_view text) {
+std::string detect_other_format(std::string_view text) {
   if (text.starts_with("PK\x03\x04")) {
-    const std::string_view head = text.substr(0, 4000);
-    if (head.find("opendocument") != head.npos) return "an OpenDocument file";
-    const bool office = head.find("[Content_Types]") != head.npos || head.find("xl/") != head.npos;
-    return office ? "an Excel workbook" : "a packed file";
+    const std::string_view prefix = text.substr(0, 4000);
+    if (prefix.find("opendocument") != prefix.npos) return "an OpenDocument file";
+    const bool is_office =
+        prefix.find("[Content_Types]") != prefix.npos || prefix.find("xl/") != prefix.npos;
+    return is_office ? "an Excel workbook" : "a packed file";
   }
   if (text.starts_with("\xD0\xCF\x11\xE0")) return "an old Excel workbook";
   if (text.starts_with("%PDF")) return "a PDF";

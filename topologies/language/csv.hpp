@@ -1,4 +1,4 @@
-// Tables of text as spreadsheets, databases and statistics programs write them: CSV and its kin.
+// Parses CSV and similar tables, as exported by spreadsheets, databases and statistics programs.
 #pragma once
 
 #include <cstdint>
@@ -8,73 +8,73 @@
 #include <unordered_map>
 #include <vector>
 
-#include "topologies/language/located.hpp"
+#include "topologies/language/yaml_value.hpp"
 
 namespace nines {
 
-struct TableCell {
-  std::string_view text;  ///< without its quotes and the blanks around it
-  Place place;
-  bool quoted = false;
+struct CsvCell {
+  std::string_view text;  ///< without quotes and surrounding spaces
+  SourceSpan span;
+  bool is_quoted = false;
 };
 
-/// What a comma between two figures is, where each line has one: "12,5".
-enum class CommaIn : unsigned char { unknown, number, row };
+/// How to read a file whose lines all look like "12,5": as one number, or as two cells.
+enum class CommaRole : unsigned char { unknown, decimal_mark, separator };
 
-/// The rows that have any text. Cells are read by RFC 4180: a quote counts where a cell begins, and
-/// is text elsewhere. The separator is the one by which most rows have equally many cells.
-class CellTable {
+/// A table of the non-empty rows of a text. Follows RFC 4180; a quote is special only at the start
+/// of a cell. The separator is the candidate that gives the most rows of equal width.
+class CsvTable {
  public:
-  /// The text must outlive the table.
-  explicit CellTable(std::string_view text, CommaIn comma = CommaIn::unknown);
+  /// `text` must outlive the table.
+  explicit CsvTable(std::string_view text, CommaRole comma = CommaRole::unknown);
 
-  std::size_t rows() const { return rows_.size(); }
-  std::size_t width(std::size_t row) const { return rows_[row].width; }
-  /// Empty behind the end of a row.
-  TableCell cell(std::size_t row, std::size_t column) const;
-  /// An empty line stands before the row.
-  bool after_gap(std::size_t row) const { return rows_[row].after_gap; }
+  std::size_t row_count() const { return rows_.size(); }
+  std::size_t column_count(std::size_t row) const { return rows_[row].cell_count; }
+  /// Returns an empty cell if `column` is past the end of the row.
+  CsvCell cell(std::size_t row, std::size_t column) const;
+  bool follows_empty_line(std::size_t row) const { return rows_[row].follows_empty_line; }
 
-  /// ',', ';', '\t' or '|'; 0: there is one column. Blanks may part cells, too.
+  /// Returns ',', ';', '\t', '|', ' ' (spaces), '\v' (two or more spaces), or 0 for one column.
   char separator() const { return separator_; }
-  /// No line has a name above it, and each is two figures with a comma: one number, or two cells?
-  bool comma_is_doubtful() const { return doubtful_; }
-  /// A cell whose quote is not closed: what follows cannot be read.
-  const std::optional<Place>& unclosed_quote() const { return unclosed_; }
+  /// Returns true if there is no header, and lines such as "12,5" could be one number or two cells.
+  bool is_comma_ambiguous() const { return is_comma_ambiguous_; }
+  /// Returns the location of an unclosed quote, if any. Parsing stops there.
+  const std::optional<SourceSpan>& unclosed_quote() const { return unclosed_quote_; }
 
  private:
-  struct Cell {
+  struct RawCell {
     std::uint32_t begin;
     std::uint32_t length : 30;
-    std::uint32_t quoted : 1;
-    std::uint32_t doubled : 1;  ///< has quotes that stand for one
+    std::uint32_t is_quoted : 1;
+    std::uint32_t has_escapes : 1;  ///< contains "" or \" for a quote
   };
-  struct Row {
-    std::uint32_t first;
-    std::uint32_t width : 31;
-    std::uint32_t after_gap : 1;
+  struct RowExtent {
+    std::uint32_t first_cell;
+    std::uint32_t cell_count : 31;
+    std::uint32_t follows_empty_line : 1;
   };
 
-  void choose_separator(CommaIn comma);
-  bool has_decimal_commas(CommaIn comma);
-  /// Reads rows up to `end`.
-  void read(char separator, std::size_t end);
-  /// Each returns the place behind the cell, at its separator or the end of its line.
-  std::size_t read_cell(char separator, std::size_t at);
-  std::optional<std::size_t> read_quoted(char separator, std::size_t at);
-  bool ends_cell(char separator, std::size_t at) const;
+  void choose_separator(CommaRole comma);
+  bool has_decimal_commas(CommaRole comma);
+  /// Parses the text up to offset `end`, and replaces any rows parsed earlier.
+  void parse_rows(char separator, std::size_t end);
+  /// Appends a cell, and returns the offset of the separator or line end that follows it.
+  std::size_t parse_cell(char separator, std::size_t pos);
+  std::optional<std::size_t> parse_quoted_cell(char separator, std::size_t pos);
+  bool is_cell_end(char separator, std::size_t pos) const;
 
   std::string_view text_;
-  std::size_t begin_ = 0;  ///< behind a line that names the separator
-  std::vector<Cell> cells_;
-  std::vector<Row> rows_;
-  std::unordered_map<std::uint32_t, std::string> plain_;  ///< of cells with doubled quotes
-  std::optional<Place> unclosed_;
+  std::size_t data_offset_ = 0;  ///< skips Excel's "sep=" line
+  std::vector<RawCell> cells_;
+  std::vector<RowExtent> rows_;
+  /// Text of the cells that have escaped quotes.
+  std::unordered_map<std::uint32_t, std::string> unescaped_by_offset_;
+  std::optional<SourceSpan> unclosed_quote_;
   char separator_ = 0;
-  bool doubtful_ = false;
+  bool is_comma_ambiguous_ = false;
 };
 
-/// What a file is that is no table of text: "an Excel workbook"; empty if it may be one.
-std::string what_else(std::string_view text);
+/// Returns the format of a file that is not a text table, e.g. "an Excel workbook"; otherwise "".
+std::string detect_other_format(std::string_view text);
 
 }  // namespace nines

@@ -8,49 +8,51 @@
 #include <vector>
 
 #include "models/declarations/units.hpp"
-#include "topologies/language/words.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
 constexpr double kMinute_s = 60.0;
 constexpr double kHour_s = 3600.0;
-constexpr double kDayOfTable_s = 86400.0;
+constexpr double kCsvDay_s = 86400.0;
 
-bool is_figure_at(std::string_view text, std::size_t at) {
-  return at < text.size() && text[at] >= '0' && text[at] <= '9';
+bool is_digit_at(std::string_view text, std::size_t pos) {
+  return pos < text.size() && text[pos] >= '0' && text[pos] <= '9';
 }
 
-/// Three figures and no fourth: a group of thousands behind its mark.
-bool is_group_at(std::string_view text, std::size_t at) {
-  return is_figure_at(text, at) && is_figure_at(text, at + 1) && is_figure_at(text, at + 2) &&
-         !is_figure_at(text, at + 3);
+/// Returns true if exactly three digits start at `pos`, as after a thousands separator.
+bool is_digit_group_at(std::string_view text, std::size_t pos) {
+  return is_digit_at(text, pos) && is_digit_at(text, pos + 1) && is_digit_at(text, pos + 2) &&
+         !is_digit_at(text, pos + 3);
 }
 
-/// Where the whole part ends; its figures are appended.
-std::size_t take_whole(std::string_view text, std::size_t at, char decimal, std::string& figures) {
-  const std::size_t begin = at;
-  while (is_figure_at(text, at)) figures += text[at++];
-  const std::size_t first = at - begin;
-  if (first == 0 || first > 3 || text[begin] == '0') return at;
-  const char mark = at < text.size() ? text[at] : '\0';
-  const bool parts = mark == ' ' || mark == '\'' || mark == (decimal == '.' ? ',' : '.');
-  while (parts && at < text.size() && text[at] == mark && is_group_at(text, at + 1)) {
-    figures.append(text.substr(at + 1, 3));
-    at += 4;
+/// Appends the digits before the decimal mark to `digits`, and returns the offset after them.
+std::size_t scan_integer_part(std::string_view text, std::size_t pos, char decimal,
+                              std::string& digits) {
+  const std::size_t begin = pos;
+  while (is_digit_at(text, pos)) digits += text[pos++];
+  const std::size_t leading_digits = pos - begin;
+  if (leading_digits == 0 || leading_digits > 3 || text[begin] == '0') return pos;
+  const char mark = pos < text.size() ? text[pos] : '\0';
+  const bool is_separator = mark == ' ' || mark == '\'' || mark == (decimal == '.' ? ',' : '.');
+  while (is_separator && pos < text.size() && text[pos] == mark &&
+         is_digit_group_at(text, pos + 1)) {
+    digits.append(text.substr(pos + 1, 3));
+    pos += 4;
   }
-  return at;
+  return pos;
 }
 
-bool has_figure(std::string_view text) {
+bool contains_digit(std::string_view text) {
   return std::any_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
-using Units = std::unordered_map<std::string_view, double>;
+using SecondsByUnit = std::unordered_map<std::string_view, double>;
 
-const Units& units_by_name() {
-  static const Units units = [] {
-    constexpr double kDays = kDayOfTable_s;
+const SecondsByUnit& units_by_name() {
+  static const SecondsByUnit units = [] {
+    constexpr double kDays = kCsvDay_s;
     const std::vector<std::pair<double, std::vector<std::string_view>>> names{
         {1e-9, {"ns", "nanosecond", "nanoseconds"}},
         {1e-6, {"us", "usec", "usecs", "microsecond", "microseconds", "mikrosekunden"}},
@@ -72,7 +74,7 @@ const Units& units_by_name() {
         {kYear_s,
          {"y", "yr", "yrs", "year", "years", "j", "jahr", "jahre", "jahren", "년", "연수",
           "년수"}}};
-    Units all;
+    SecondsByUnit all;
     for (const auto& [size, words] : names) {
       for (const std::string_view word : words) all.emplace(word, size);
     }
@@ -81,84 +83,85 @@ const Units& units_by_name() {
   return units;
 }
 
-/// "betriebsstunden", "사용일수": German and Korean write a unit together with what it counts.
-std::optional<double> unit_at_end(std::string_view word) {
-  constexpr std::array kEnds{"sekunden", "minuten", "stunden", "wochen", "monate", "jahre",
-                             "일수",     "개월수",  "개월",    "년수",   "연수"};
-  for (const std::string_view end : kEnds) {
-    if (word.size() > end.size() && word.ends_with(end)) return units_by_name().at(end);
+/// Finds a unit at the end of a German or Korean compound, e.g. "betriebsstunden" or "사용일수".
+std::optional<double> parse_unit_suffix(std::string_view word) {
+  constexpr std::array kSuffixes{"sekunden", "minuten", "stunden", "wochen", "monate", "jahre",
+                                 "일수",     "개월수",  "개월",    "년수",   "연수"};
+  for (const std::string_view suffix : kSuffixes) {
+    if (word.size() > suffix.size() && word.ends_with(suffix)) return units_by_name().at(suffix);
   }
   return std::nullopt;
 }
 
-/// What tables count in their place, which no time follows from.
-bool counts_otherwise(std::string_view word) {
-  constexpr std::array kOthers{"km",           "kms",   "miles",      "mile",        "mi",
-                               "cycles",       "cycle", "kcycles",    "revolutions", "revs",
-                               "rev",          "ops",   "operations", "flights",     "landings",
-                               "starts",       "steps", "ticks",      "zyklen",      "lastwechsel",
-                               "schaltspiele", "주기",  "회"};
-  return std::find(kOthers.begin(), kOthers.end(), word) != kOthers.end();
+/// Returns true for units of usage, such as km or cycles, which cannot be converted to time.
+bool is_usage_unit(std::string_view word) {
+  constexpr std::array kUsageUnits{
+      "km",         "kms",         "miles",        "mile",   "mi",    "cycles",
+      "cycle",      "kcycles",     "revolutions",  "revs",   "rev",   "ops",
+      "operations", "flights",     "landings",     "starts", "steps", "ticks",
+      "zyklen",     "lastwechsel", "schaltspiele", "주기",   "회"};
+  return std::find(kUsageUnits.begin(), kUsageUnits.end(), word) != kUsageUnits.end();
 }
 
-std::string_view in_brackets(std::string_view name) {
+std::string_view last_bracketed_text(std::string_view name) {
   const std::size_t open = name.find_last_of("([");
   if (open == std::string_view::npos) return {};
   const std::size_t close = name.find_first_of(")]", open);
   return name.substr(open + 1, close == std::string_view::npos ? close : close - open - 1);
 }
 
-/// "05:00:00", "23:30", "1:20:00.5", "3:04:00:00"; cuts it off.
-std::optional<double> take_clock(std::string_view& text, double unit_s) {
+/// Consumes "05:00:00", "23:30", "1:20:00.5" or "3:04:00:00" from `text`, and returns seconds.
+std::optional<double> consume_clock_time(std::string_view& text, double unit_s) {
   std::vector<double> parts;
-  std::size_t at = 0;
+  std::size_t pos = 0;
   while (true) {
-    const std::size_t begin = at;
+    const std::size_t begin = pos;
     double part = 0.0;
-    while (is_figure_at(text, at)) part = 10 * part + (text[at++] - '0');
-    if (at == begin || (!parts.empty() && (at != begin + 2 || part >= 60))) return std::nullopt;
+    while (is_digit_at(text, pos)) part = 10 * part + (text[pos++] - '0');
+    if (pos == begin || (!parts.empty() && (pos != begin + 2 || part >= 60))) return std::nullopt;
     parts.push_back(part);
-    if (parts.size() == 4 || at >= text.size() || text[at] != ':') break;
-    ++at;
+    if (parts.size() == 4 || pos >= text.size() || text[pos] != ':') break;
+    ++pos;
   }
   if (parts.size() < 2) return std::nullopt;
   double seconds = 0.0;
   if (parts.size() == 2) {
-    const bool minutes = unit_s == kMinute_s || unit_s == 1.0;
-    seconds = (parts[0] * kMinute_s + parts[1]) * (minutes ? 1.0 : kMinute_s);
+    const bool is_min_sec = unit_s == kMinute_s || unit_s == 1.0;
+    seconds = (parts[0] * kMinute_s + parts[1]) * (is_min_sec ? 1.0 : kMinute_s);
   } else {
     const double days = parts.size() == 4 ? parts[0] : 0.0;
     const double* const last = &parts.back();
-    seconds = days * kDayOfTable_s + last[-2] * kHour_s + last[-1] * kMinute_s + last[0];
-    if (at < text.size() && (text[at] == '.' || text[at] == ',')) {
-      double part = 0.1;
-      for (++at; is_figure_at(text, at); ++at, part /= 10) seconds += part * (text[at] - '0');
+    seconds = days * kCsvDay_s + last[-2] * kHour_s + last[-1] * kMinute_s + last[0];
+    if (pos < text.size() && (text[pos] == '.' || text[pos] == ',')) {
+      double digit_value = 0.1;
+      for (++pos; is_digit_at(text, pos); ++pos, digit_value /= 10)
+        seconds += digit_value * (text[pos] - '0');
     }
   }
-  text.remove_prefix(at);
+  text.remove_prefix(pos);
   return seconds;
 }
 
-void skip(std::string_view& text, std::string_view what) {
-  text.remove_prefix(std::min(text.find_first_not_of(what), text.size()));
+void skip_chars(std::string_view& text, std::string_view chars) {
+  text.remove_prefix(std::min(text.find_first_not_of(chars), text.size()));
 }
 
-/// "P3DT4H", "PT36H": ISO 8601.
-std::optional<double> iso_duration(std::string_view text, DecimalMark mark) {
+/// Parses an ISO 8601 duration such as "P3DT4H" or "PT36H", and returns seconds.
+std::optional<double> parse_iso_duration(std::string_view text, DecimalMark mark) {
   if (text.size() < 3 || text.front() != 'P') return std::nullopt;
   text.remove_prefix(1);
   double sum_s = 0.0;
-  bool of_day = false;
+  bool in_time_part = false;
   while (!text.empty()) {
     if (text.front() == 'T') {
-      of_day = true;
+      in_time_part = true;
       text.remove_prefix(1);
     }
-    const auto number = take_number(text, mark);
+    const auto number = consume_number(text, mark);
     if (!number || text.empty()) return std::nullopt;
     const std::string word(1, static_cast<char>(text.front() | 0x20));
-    const auto unit =
-        word == "m" ? std::optional(of_day ? kMinute_s : kYear_s / 12) : seconds_of_unit(word);
+    const auto unit = word == "m" ? std::optional(in_time_part ? kMinute_s : kYear_s / 12)
+                                  : seconds_per_unit(word);
     if (!unit) return std::nullopt;
     sum_s += *number * *unit;
     text.remove_prefix(1);
@@ -166,173 +169,181 @@ std::optional<double> iso_duration(std::string_view text, DecimalMark mark) {
   return sum_s;
 }
 
-/// The letters that come next, up to a blank, a figure or a mark.
-std::string_view take_word(std::string_view& text) {
-  std::size_t at = 0;
-  while (at < text.size() && !is_figure_at(text, at) &&
-         std::string_view(" ,.;:+-()[]").find(text[at]) == std::string_view::npos) {
-    ++at;
+/// Removes and returns the start of `text` up to the next space, digit or punctuation mark.
+std::string_view consume_word(std::string_view& text) {
+  std::size_t pos = 0;
+  while (pos < text.size() && !is_digit_at(text, pos) &&
+         std::string_view(" ,.;:+-()[]").find(text[pos]) == std::string_view::npos) {
+    ++pos;
   }
-  const std::string_view word = text.substr(0, at);
-  text.remove_prefix(at);
+  const std::string_view word = text.substr(0, pos);
+  text.remove_prefix(pos);
   return word;
 }
 
-/// "3 days 4 h", "10 days 05:00:00", "1d": each number has its unit.
-std::optional<double> with_units(std::string_view text, DecimalMark mark, double unit_s) {
+/// Sums terms that each have a unit, such as "3 days 4 h" or "10 days 05:00:00", in seconds.
+std::optional<double> parse_duration_terms(std::string_view text, DecimalMark mark, double unit_s) {
   double sum_s = 0.0;
-  bool some = false;
+  bool has_term = false;
   while (true) {
-    skip(text, " ,");
-    if (text.empty()) return some ? std::optional(sum_s) : std::nullopt;
-    if (const auto clock = take_clock(text, unit_s)) {
+    skip_chars(text, " ,");
+    if (text.empty()) return has_term ? std::optional(sum_s) : std::nullopt;
+    if (const auto clock = consume_clock_time(text, unit_s)) {
       sum_s += *clock;
-      some = true;
+      has_term = true;
       continue;
     }
-    const auto number = take_number(text, mark);
+    const auto number = consume_number(text, mark);
     if (!number) {
-      const std::string joint = folded(take_word(text));
-      if (some && (joint == "and" || joint == "und")) continue;
+      const std::string conjunction = fold_text(consume_word(text));
+      if (has_term && (conjunction == "and" || conjunction == "und")) continue;
       return std::nullopt;
     }
-    skip(text, " ");
-    const std::string word = folded(take_word(text));
-    // "1h30m", "45m": a column of nothing else is asked for.
-    const auto unit = word == "m" ? std::optional(kMinute_s) : seconds_of_unit(word);
+    skip_chars(text, " ");
+    const std::string word = fold_text(consume_word(text));
+    // Read "m" as minutes, as in "1h30m". On its own, as in "45m", it could also mean months.
+    const auto unit = word == "m" ? std::optional(kMinute_s) : seconds_per_unit(word);
     if (!unit) return std::nullopt;
-    if (text.starts_with('.') && !text.starts_with("..")) text.remove_prefix(1);  // "4 hrs."
+    // abbreviation: "4 hrs."
+    if (text.starts_with('.') && !text.starts_with("..")) text.remove_prefix(1);
     sum_s += *number * *unit;
-    some = true;
+    has_term = true;
   }
 }
 
 }  // namespace
 
-std::optional<double> take_number(std::string_view& text, DecimalMark mark) {
+std::optional<double> consume_number(std::string_view& text, DecimalMark mark) {
   const char decimal = static_cast<char>(mark);
-  std::string figures;
-  std::size_t at = 0;
-  if (at < text.size() && (text[at] == '-' || text[at] == '+')) {
-    if (text[at] == '-') figures += '-';
-    ++at;
+  std::string digits;
+  std::size_t pos = 0;
+  if (pos < text.size() && (text[pos] == '-' || text[pos] == '+')) {
+    if (text[pos] == '-') digits += '-';
+    ++pos;
   }
-  const std::size_t begin = at;
-  at = take_whole(text, at, decimal, figures);
-  if (at < text.size() && text[at] == decimal && is_figure_at(text, at + 1)) {
-    figures += '.';
-    for (++at; is_figure_at(text, at); ++at) figures += text[at];
+  const std::size_t begin = pos;
+  pos = scan_integer_part(text, pos, decimal, digits);
+  if (pos < text.size() && text[pos] == decimal && is_digit_at(text, pos + 1)) {
+    digits += '.';
+    for (++pos; is_digit_at(text, pos); ++pos) digits += text[pos];
   }
-  if (at == begin) return std::nullopt;
-  // "51.", as Fortran and NumPy write it.
-  const bool ends_with_mark = at + 1 == text.size() && text[at] == decimal;
-  if (ends_with_mark && figures.find('.') == std::string::npos) ++at;
-  if (at < text.size() && (text[at] == 'e' || text[at] == 'E')) {
-    const bool sign = at + 1 < text.size() && (text[at + 1] == '-' || text[at + 1] == '+');
-    if (is_figure_at(text, at + (sign ? 2 : 1))) {
-      figures += 'e';
-      if (sign && text[at + 1] == '-') figures += '-';
-      for (at += sign ? 2 : 1; is_figure_at(text, at); ++at) figures += text[at];
+  if (pos == begin) return std::nullopt;
+  // Accept a trailing decimal mark, as in the "51." of Fortran and NumPy.
+  const bool ends_with_mark = pos + 1 == text.size() && text[pos] == decimal;
+  if (ends_with_mark && digits.find('.') == std::string::npos) ++pos;
+  if (pos < text.size() && (text[pos] == 'e' || text[pos] == 'E')) {
+    const bool has_sign = pos + 1 < text.size() && (text[pos + 1] == '-' || text[pos + 1] == '+');
+    if (is_digit_at(text, pos + (has_sign ? 2 : 1))) {
+      digits += 'e';
+      if (has_sign && text[pos + 1] == '-') digits += '-';
+      for (pos += has_sign ? 2 : 1; is_digit_at(text, pos); ++pos) digits += text[pos];
     }
   }
   double value = 0.0;
-  const auto read = std::from_chars(figures.data(), figures.data() + figures.size(), value);
-  if (read.ec != std::errc() || read.ptr != figures.data() + figures.size()) return std::nullopt;
-  text.remove_prefix(at);
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  if (read.ec != std::errc() || read.ptr != digits.data() + digits.size()) return std::nullopt;
+  text.remove_prefix(pos);
   return value;
 }
 
-std::optional<double> number_of_cell(std::string_view text, DecimalMark mark) {
-  const std::optional<double> value = take_number(text, mark);
+std::optional<double> parse_cell_number(std::string_view text, DecimalMark mark) {
+  const std::optional<double> value = consume_number(text, mark);
   return text.empty() ? value : std::nullopt;
 }
 
-void DecimalMarks::see(std::string_view cell) {
-  if (cell.find_first_of(".,") == std::string_view::npos || !has_figure(cell)) return;
-  const auto point = time_of_cell(cell, DecimalMark::point, 0.0);
-  const auto comma = time_of_cell(cell, DecimalMark::comma, 0.0);
-  if (point && !comma) ++point_alone_;
-  if (comma && !point) ++comma_alone_;
-  if (point && comma && point->amount != comma->amount && doubtful_.empty()) doubtful_ = cell;
+void DecimalMarkDetector::add_cell(std::string_view cell) {
+  if (cell.find_first_of(".,") == std::string_view::npos || !contains_digit(cell)) return;
+  const auto point = parse_cell_duration(cell, DecimalMark::point, 0.0);
+  const auto comma = parse_cell_duration(cell, DecimalMark::comma, 0.0);
+  if (point && !comma) ++point_only_count_;
+  if (comma && !point) ++comma_only_count_;
+  if (point && comma && point->amount != comma->amount && ambiguous_cell_.empty())
+    ambiguous_cell_ = cell;
 }
 
-std::optional<DecimalMark> DecimalMarks::mark() const {
-  if (point_alone_ == comma_alone_) return std::nullopt;
-  return point_alone_ > comma_alone_ ? DecimalMark::point : DecimalMark::comma;
+std::optional<DecimalMark> DecimalMarkDetector::detected_mark() const {
+  if (point_only_count_ == comma_only_count_) return std::nullopt;
+  return point_only_count_ > comma_only_count_ ? DecimalMark::point : DecimalMark::comma;
 }
 
-std::optional<double> seconds_of_unit(std::string_view word) {
+std::optional<double> seconds_per_unit(std::string_view word) {
   const auto found = units_by_name().find(word);
   return found == units_by_name().end() ? std::nullopt : std::optional(found->second);
 }
 
-NamedUnit unit_in_name(std::string_view name) {
-  const std::vector<std::string> inner = words_of(in_brackets(name));
-  const std::vector<std::string> words = inner.empty() ? words_of(name) : inner;
-  const auto find = [](const std::vector<std::string>& among) -> std::optional<double> {
-    for (std::size_t i = among.size(); i-- > 0;) {
-      // "hours at second failure", "operating time": such a word is a unit only at the end.
-      const bool last = i + 1 == among.size();
-      if (!last && (among[i].size() < 2 || among[i] == "second" || among[i] == "min")) continue;
-      if (among.size() > 1 || among[i] != "시간") {
-        if (const auto unit = seconds_of_unit(among[i])) return unit;
+HeaderUnit parse_header_unit(std::string_view name) {
+  const std::vector<std::string> bracketed = split_folded_words(last_bracketed_text(name));
+  const std::vector<std::string> words = bracketed.empty() ? split_folded_words(name) : bracketed;
+  const auto find_unit = [](const std::vector<std::string>& candidates) -> std::optional<double> {
+    for (std::size_t i = candidates.size(); i-- > 0;) {
+      // "second", "min" and single letters count only as the last word: "hours at second failure".
+      const bool is_last = i + 1 == candidates.size();
+      if (!is_last &&
+          (candidates[i].size() < 2 || candidates[i] == "second" || candidates[i] == "min"))
+        continue;
+      if (candidates.size() > 1 || candidates[i] != "시간") {
+        if (const auto unit = seconds_per_unit(candidates[i])) return unit;
       }
-      if (const auto unit = unit_at_end(among[i])) return unit;
+      if (const auto unit = parse_unit_suffix(candidates[i])) return unit;
     }
     return std::nullopt;
   };
-  std::optional<double> unit = find(words);
-  if (!unit && !inner.empty() && inner[0] == "시간") unit = kHour_s;
-  if (!unit && !inner.empty()) unit = find(words_of(name.substr(0, name.find_last_of("(["))));
+  std::optional<double> unit = find_unit(words);
+  if (!unit && !bracketed.empty() && bracketed[0] == "시간") unit = kHour_s;
+  if (!unit && !bracketed.empty())
+    unit = find_unit(split_folded_words(name.substr(0, name.find_last_of("(["))));
   if (unit) {
-    const auto thousand = [](const std::string& word) {
+    const auto is_thousand = [](const std::string& word) {
       return word == "thousand" || word == "thousands" || word == "tausend" || word == "천";
     };
-    const std::vector<std::string> all = words_of(name);
-    const bool in_thousands = std::any_of(all.begin(), all.end(), thousand) ||
-                              std::find(inner.begin(), inner.end(), "1000") != inner.end();
+    const std::vector<std::string> all_words = split_folded_words(name);
+    const bool in_thousands =
+        std::any_of(all_words.begin(), all_words.end(), is_thousand) ||
+        std::find(bracketed.begin(), bracketed.end(), "1000") != bracketed.end();
     return {*unit * (in_thousands ? 1000.0 : 1.0), {}};
   }
-  if (!inner.empty() && inner.size() == 1 && inner[0].size() <= 12) return {{}, inner[0]};
+  if (!bracketed.empty() && bracketed.size() == 1 && bracketed[0].size() <= 12)
+    return {{}, bracketed[0]};
   for (const std::string& word : words) {
-    if (counts_otherwise(word)) return {{}, word};
+    if (is_usage_unit(word)) return {{}, word};
   }
   return {};
 }
 
-std::optional<CellTime> time_of_cell(std::string_view text, DecimalMark mark, double unit_s) {
-  std::string plain;
+std::optional<CellDuration> parse_cell_duration(std::string_view text, DecimalMark mark,
+                                                double unit_s) {
+  std::string normalised;
   if (std::any_of(text.begin(), text.end(),
                   [](char c) { return static_cast<signed char>(c) < 0; })) {
-    plain = folded(text);  // figures of full width, the minus sign, ≥
-    text = plain;
+    normalised = fold_text(text);  // normalises full-width digits and the Unicode minus
+    text = normalised;
   }
-  CellTime time;
+  CellDuration time;
   for (const std::string_view sign : {">=", ">", "≥"}) {
     if (!text.starts_with(sign)) continue;
     text.remove_prefix(sign.size());
-    time.and_more = true;
+    time.is_censored = true;
     break;
   }
   if (text.ends_with('+')) {
     text.remove_suffix(1);
-    time.and_more = true;
+    time.is_censored = true;
   }
-  skip(text, " ");
+  skip_chars(text, " ");
   if (text.empty()) return std::nullopt;
-  if (const auto number = number_of_cell(text, mark)) {
+  if (const auto number = parse_cell_number(text, mark)) {
     time.amount = *number;
     return time;
   }
-  auto seconds = with_units(text, mark, unit_s);
-  if (!seconds) seconds = iso_duration(text, mark);
+  auto seconds = parse_duration_terms(text, mark, unit_s);
+  if (!seconds) seconds = parse_iso_duration(text, mark);
   if (!seconds) return std::nullopt;
   time.amount = *seconds;
   time.has_unit = true;
   return time;
 }
 
-bool is_nothing(std::string_view text) {
+bool is_missing_value(std::string_view text) {
   if (text.empty()) return true;
   if (text.size() > 9) return false;
   constexpr std::array kWords{"na",  "n/a", "-",    "--",   "---",     "null",    "none",
@@ -340,32 +351,32 @@ bool is_nothing(std::string_view text) {
                               "k.a", "nil", "<na>", "없음", "missing", "unknown", "unbekannt"};
   const char first = text.front();
   if (first >= '0' && first <= '9') return false;
-  const std::string word = folded(text);
+  const std::string word = fold_text(text);
   return word.empty() || std::find(kWords.begin(), kWords.end(), word) != kWords.end();
 }
 
-bool names_a_sum(std::string_view text) {
-  constexpr std::size_t kLongest = 40;
-  if (text.empty() || text.size() > kLongest || (text.front() >= '0' && text.front() <= '9')) {
+bool is_total_label(std::string_view text) {
+  constexpr std::size_t kMaxLength = 40;
+  if (text.empty() || text.size() > kMaxLength || (text.front() >= '0' && text.front() <= '9')) {
     return false;
   }
-  // "Total", "Total (3 disks)", "Grand total", "Sub-total"; no host called "total-1".
+  // Accept "Total (3 disks)", but not a host name such as "total-1".
   if (text.find_first_of("0123456789") != text.npos && text.find_first_of(" (:") == text.npos) {
     return false;
   }
-  const std::vector<std::string> words = words_of(text);
+  const std::vector<std::string> words = split_folded_words(text);
   if (words.empty()) return false;
-  constexpr std::array kSums{"total",      "totals", "subtotal",    "sum",  "sums",
-                             "summe",      "gesamt", "gesamtsumme", "합계", "zwischensumme",
-                             "insgesamt",  "총계",   "소계",        "총합", "계",
-                             "grandtotal", "합",     "teilsumme",   "누계"};
-  const auto is_sum = [&](const std::string& word) {
-    return std::find(kSums.begin(), kSums.end(), word) != kSums.end();
+  constexpr std::array kTotalWords{"total",      "totals", "subtotal",    "sum",  "sums",
+                                   "summe",      "gesamt", "gesamtsumme", "합계", "zwischensumme",
+                                   "insgesamt",  "총계",   "소계",        "총합", "계",
+                                   "grandtotal", "합",     "teilsumme",   "누계"};
+  const auto is_total = [&](const std::string& word) {
+    return std::find(kTotalWords.begin(), kTotalWords.end(), word) != kTotalWords.end();
   };
-  return is_sum(words[0]) ||
+  return is_total(words[0]) ||
          (words.size() > 1 &&
-          (is_sum(words[0] + words[1]) ||
-           ((words[0] == "grand" || words[0] == "overall") && is_sum(words[1]))));
+          (is_total(words[0] + words[1]) ||
+           ((words[0] == "grand" || words[0] == "overall") && is_total(words[1]))));
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Numbers and times in the cells of a table: "1.339,5", "3 days", "10 days 05:00:00", "1000+".
+// Parses numbers and durations in table cells: "1.339,5", "3 days", "10 days 05:00:00", "1000+".
 #pragma once
 
 #include <optional>
@@ -9,48 +9,49 @@ namespace nines {
 
 enum class DecimalMark : char { point = '.', comma = ',' };
 
-/// The number that a cell begins with, which is cut off. The other mark, an apostrophe or a blank
-/// may part its thousands.
-std::optional<double> take_number(std::string_view& text, DecimalMark mark);
-/// The same of a whole cell.
-std::optional<double> number_of_cell(std::string_view text, DecimalMark mark);
+/// Parses the number at the start of `text` and removes it from `text`. Thousands may be separated
+/// by an apostrophe, a space, or whichever of point and comma is not `mark`.
+std::optional<double> consume_number(std::string_view& text, DecimalMark mark);
+/// Parses a cell that holds only a number; nullopt if it holds anything else.
+std::optional<double> parse_cell_number(std::string_view text, DecimalMark mark);
 
-/// Which decimal mark do the cells of a column have? All are seen before one is read.
-class DecimalMarks {
+/// Detects the decimal mark of a column. Add all cells before parsing any of them.
+class DecimalMarkDetector {
  public:
-  void see(std::string_view cell);
-  /// The mark by which all cells, or else most, are numbers. Nothing if either will do; then
-  /// `doubtful` is a cell that each reads differently, if there is one.
-  std::optional<DecimalMark> mark() const;
-  std::string_view doubtful() const { return doubtful_; }
+  void add_cell(std::string_view cell);
+  /// Returns the mark with which more cells parse, or nullopt on a tie. `ambiguous_cell` returns
+  /// the first cell whose value depends on the mark, if there is one.
+  std::optional<DecimalMark> detected_mark() const;
+  std::string_view ambiguous_cell() const { return ambiguous_cell_; }
 
  private:
-  std::size_t point_alone_ = 0;
-  std::size_t comma_alone_ = 0;
-  std::string_view doubtful_;
+  std::size_t point_only_count_ = 0;
+  std::size_t comma_only_count_ = 0;
+  std::string_view ambiguous_cell_;
 };
 
-/// Seconds of a unit of time by its name in English, German or Korean, folded: "hrs", "std".
-std::optional<double> seconds_of_unit(std::string_view word);
+/// Returns the length of a time unit, given its lower-case English, German or Korean name: "hrs".
+std::optional<double> seconds_per_unit(std::string_view word);
 
-/// The unit in the name of a column: "age_hrs", "Alter (Tage)", "thousands of hours".
-struct NamedUnit {
-  std::optional<double> size_s;
-  std::string unknown;  ///< a word that may be a unit, and is none that is known
+/// The time unit in a column header such as "age_hrs", "Alter (Tage)" or "thousands of hours".
+struct HeaderUnit {
+  std::optional<double> unit_s;
+  std::string unknown_unit;  ///< a word that looks like a unit, but is no known time unit
 };
-NamedUnit unit_in_name(std::string_view name);
+HeaderUnit parse_header_unit(std::string_view name);
 
-struct CellTime {
-  double amount = 0.0;  ///< in seconds if the cell has a unit
+struct CellDuration {
+  double amount = 0.0;  ///< in seconds if `has_unit`, otherwise the bare number
   bool has_unit = false;
-  bool and_more = false;  ///< "100+", ">100": it had not ended then
+  bool is_censored = false;  ///< "100+" or ">100": the true duration is longer
 };
-/// `unit_s` is that of the column, or 0: 12:30 is hours and minutes but in a column of minutes.
-std::optional<CellTime> time_of_cell(std::string_view text, DecimalMark mark, double unit_s);
+/// `unit_s` is the column's unit, or 0. "12:30" is h:min, but min:s if that unit is min or s.
+std::optional<CellDuration> parse_cell_duration(std::string_view text, DecimalMark mark,
+                                                double unit_s);
 
-/// What people and programs write where there is nothing: "", "NA", "NULL", "-", "#N/A".
-bool is_nothing(std::string_view text);
-/// "Total", "Summe (3)", "합계": what a row with the sum of others is called.
-bool names_a_sum(std::string_view text);
+/// Returns true for placeholders such as "", "NA", "NULL", "-" and "#N/A".
+bool is_missing_value(std::string_view text);
+/// Returns true for the label of a totals row, such as "Total", "Summe (3)" or "합계".
+bool is_total_label(std::string_view text);
 
 }  // namespace nines

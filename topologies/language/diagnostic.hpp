@@ -1,51 +1,52 @@
-// Diagnostics: everything that is wrong with a document, in one go, each at its place.
+// Collects the errors and warnings of a document with their locations, and formats them.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "topologies/language/located.hpp"
+#include "topologies/language/yaml_value.hpp"
 
 namespace nines {
 
 struct Diagnostic {
-  Place place;
-  std::string message;      ///< what is wrong, and what was expected
-  std::string hint;         ///< what to write; may be empty
-  bool warning = false;     ///< it may be meant so
-  bool unused = false;      ///< nothing uses the entry that has this place
-  bool unfinished = false;  ///< a section of the document that nobody has begun
-  bool too_small = false;   ///< hosts have too little room
+  SourceSpan span;
+  std::string message;  ///< what is wrong, and what was expected
+  std::string hint;     ///< suggested fix; may be empty
+  bool is_warning = false;
+  bool is_unused_entry = false;     ///< nothing refers to the entry at `span`
+  bool is_missing_section = false;  ///< a required section, such as `groups`, is absent
+  bool is_capacity_error = false;   ///< hosts are too small for their workloads
 };
 
 class Diagnostics {
  public:
-  void add(Place place, std::string message, std::string hint = {});
-  void warn(Place place, std::string message, std::string hint);
-  void lack(Place place, std::string message);
-  /// Of a key that is given in `settings`; of another nothing.
-  void no_effect(const Settings& settings, const char* key, const std::string& why,
-                 std::string hint = {});
-  void unused(Place place, std::string message, std::string hint = {});
-  void too_small(Place place, std::string message, std::string hint);
-  bool empty() const { return list_.empty(); }
-  std::size_t size() const { return list_.size(); }
-  /// In the order of the text, none twice.
+  void add_error(SourceSpan span, std::string message, std::string hint = {});
+  void add_warning(SourceSpan span, std::string message, std::string hint);
+  void add_missing_section(SourceSpan span, std::string message);
+  /// Reports that `key` has no effect, but only if the document sets `key` in `settings`.
+  void add_no_effect(const Settings& settings, const char* key, const std::string& reason,
+                     std::string hint = {});
+  void add_unused_entry(SourceSpan span, std::string message, std::string hint = {});
+  void add_capacity_error(SourceSpan span, std::string message, std::string hint);
+  bool empty() const { return diagnostics_.empty(); }
+  std::size_t size() const { return diagnostics_.size(); }
+  /// Returns the diagnostics in text order, without duplicates.
   std::vector<Diagnostic> sorted() const;
 
  private:
-  std::vector<Diagnostic> list_;
+  std::vector<Diagnostic> diagnostics_;
 };
 
-/// file:line:column, the message, the line with the place underlined, and the hint.
-std::string render(const Diagnostic& diagnostic, const Source& source);
-/// All of them, with a count at the end if there is more than one.
-std::string render(const std::vector<Diagnostic>& diagnostics, const Source& source);
+/// Formats file:line:column, the message, the source line with the span underlined, and the hint.
+std::string format_diagnostic(const Diagnostic& diagnostic, const SourceText& source);
+/// Formats up to 100 diagnostics, followed by the total if there are several.
+std::string format_diagnostics(const std::vector<Diagnostic>& diagnostics,
+                               const SourceText& source);
 
-/// The name nearest to `word`, if one is near enough to be meant.
-std::string nearest(std::string_view word, const std::vector<std::string>& names);
-/// "did you mean 'x'?", or the list of names.
-std::string suggest(std::string_view word, const std::vector<std::string>& names);
+/// Returns the name closest to `word` by edit distance, or "" if none is a plausible typo.
+std::string closest_name(std::string_view word, const std::vector<std::string>& names);
+/// Returns the hint "did you mean 'x'?" or, if no name is close to `word`, a list of `names`.
+std::string suggestion_for(std::string_view word, const std::vector<std::string>& names);
 
 }  // namespace nines

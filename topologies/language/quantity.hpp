@@ -1,4 +1,4 @@
-// Numbers and quantities as the language writes them: "4h", "99.95 %", "150/s".
+// Parses the language's numbers and quantities, such as "4h", "99.95 %" and "150/s".
 #pragma once
 
 #include <optional>
@@ -9,28 +9,28 @@
 
 namespace nines {
 
-/// A value, or what was expected instead and what to write.
+/// A parsed value or, on failure, a description of what was expected and a suggested fix.
 template <class T>
-struct Parsed {
+struct ParseResult {
   std::optional<T> value;
-  std::string expected;  ///< "a duration": follows "expected "
+  std::string expected;  ///< completes "expected …", e.g. "a duration"
   std::string hint;
 };
 
-/// A decimal number: digits, a point, an exponent; no leading zero, no word.
-Parsed<double> parse_number(std::string_view text);
-Parsed<double> parse_count(std::string_view text);
-/// A number with a unit of the dimension; the value in SI units.
-Parsed<double> parse_quantity(std::string_view text, Dimension dimension);
+/// Parses a decimal number with optional exponent. Rejects leading zeros, "inf" and "nan".
+ParseResult<double> parse_number(std::string_view text);
+ParseResult<double> parse_count(std::string_view text);
+/// Parses a number with a unit of `dimension`, and returns its value in SI units.
+ParseResult<double> parse_quantity(std::string_view text, Dimension dimension);
 
-/// A value and how far it may be from the truth, as written: "90d (60d..150d)".
-struct DoubtText {
+/// The three parts of a value with an uncertainty range, such as "90d (60d..150d)".
+struct InputRangeText {
   std::string_view value, low, high;
 };
-/// Nothing where the text has no such range.
-std::optional<DoubtText> doubt_in(std::string_view text);
+/// Returns nullopt if `text` does not have the form "value (low..high)".
+std::optional<InputRangeText> split_range(std::string_view text);
 
-/// How many bytes at the start of `text` look like a number.
-std::size_t number_length(std::string_view text);
+/// Returns the length in bytes of the number at the start of `text`, or 0 if there is none.
+std::size_t number_prefix_length(std::string_view text);
 
 }  // namespace nines

@@ -10,172 +10,151 @@
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
 
+#include "engine/base/utf8.hpp"
 #include "topologies/language/quantity.hpp"
-#include "topologies/language/spelled.hpp"
 #include "topologies/language/typos.hpp"
+#include "topologies/language/unit_spelling.hpp"
 
 namespace nines {
 namespace {
 
-/// yaml-cpp 0.7 ends a plain text within {…} or […] at a question mark, though YAML 1.2 (7.3.3)
-/// does not. It reads this byte in its place, which UTF-8 does not have.
-constexpr char kForQuestionMark = '\xFF';
+/// yaml-cpp 0.7 ends a plain scalar inside {…} or […] at a question mark, contrary to YAML 1.2
+/// (7.3.3). We pass it this byte instead, which cannot occur in UTF-8.
+constexpr char kQuestionMarkMask = '\xFF';
 
-std::string without_question_marks(std::string text) {
-  constexpr std::size_t kTellEncoding = 4;  // the first bytes, to the library
-  for (std::size_t at = kTellEncoding; (at = text.find('?', at)) != std::string::npos; ++at) {
-    if (std::string_view(" \t\r\n[{,").find(text[at - 1]) == std::string_view::npos)
-      text[at] = kForQuestionMark;
+std::string mask_question_marks(std::string text) {
+  constexpr std::size_t kEncodingProbeBytes = 4;  // yaml-cpp detects the encoding from these
+  for (std::size_t pos = kEncodingProbeBytes; (pos = text.find('?', pos)) != std::string::npos;
+       ++pos) {
+    if (std::string_view(" \t\r\n[{,").find(text[pos - 1]) == std::string_view::npos)
+      text[pos] = kQuestionMarkMask;
   }
   return text;
 }
 
-/// Thrown to stop the parser where going on makes no sense.
-struct GaveUp {
-  Diagnostic why;
+/// Thrown to abort parsing after an error from which it cannot recover.
+struct FatalYamlError {
+  Diagnostic diagnostic;
 };
-
-/// The first byte that is not UTF-8, or the size.
-std::size_t first_bad_byte(std::string_view text) {
-  std::size_t i = 0;
-  while (i < text.size()) {
-    const auto lead = static_cast<unsigned char>(text[i]);
-    std::size_t more = 0;
-    if (lead < 0x80) {
-      more = 0;
-    } else if (lead >= 0xC2 && lead < 0xE0) {
-      more = 1;
-    } else if (lead >= 0xE0 && lead < 0xF0) {
-      more = 2;
-    } else if (lead >= 0xF0 && lead < 0xF5) {
-      more = 3;
-    } else {
-      return i;
-    }
-    for (std::size_t k = 1; k <= more; ++k) {
-      if (i + k >= text.size() || (static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80U) {
-        return i;
-      }
-    }
-    i += more + 1;
-  }
-  return text.size();
-}
 
 class TreeBuilder final : public YAML::EventHandler {
  public:
-  TreeBuilder(const Source& source, Diagnostics& diagnostics)
+  TreeBuilder(const SourceText& source, Diagnostics& diagnostics)
       : source_(source), diagnostics_(diagnostics) {}
 
-  Node take() { return std::move(root_); }
+  YamlValue take_root() { return std::move(root_); }
 
   void OnDocumentStart(const YAML::Mark&) override {}
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    Node node;
-    node.place = written_null(mark);
-    add(std::move(node), anchor);
+    YamlValue node;
+    node.span = null_span(mark);
+    add_value(std::move(node), anchor);
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    const auto it = anchored_.find(anchor);
-    if (it == anchored_.end()) {
-      throw GaveUp{{from(mark), "an alias inside the value that it stands for", {}}};
+    const auto it = anchors_.find(anchor);
+    if (it == anchors_.end()) {
+      throw FatalYamlError{{span_at(mark), "an alias inside the value that it stands for", {}}};
     }
-    Node copy = it->second.node;
-    nodes_ += it->second.size;
-    repeated_ += it->second.size;
-    if (repeated_ > kMostRepeated) {
-      throw GaveUp{{from(mark), fmt::format("aliases repeat more than {} values", kMostRepeated),
-                    "write ranges of components, like web-[1..1000], instead of single ones"}};
+    YamlValue copy = it->second.node;
+    value_count_ += it->second.value_count;
+    aliased_count_ += it->second.value_count;
+    if (aliased_count_ > kMaxAliasedValues) {
+      throw FatalYamlError{
+          {span_at(mark), fmt::format("aliases repeat more than {} values", kMaxAliasedValues),
+           "write ranges of components, like web-[1..1000], instead of single ones"}};
     }
-    add(std::move(copy), 0);
+    add_value(std::move(copy), 0);
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
-    Node node;
-    node.kind = Node::Kind::scalar;
+    YamlValue node;
+    node.kind = YamlValue::Kind::scalar;
     node.text = value;
-    std::ranges::replace(node.text, kForQuestionMark, '?');
-    node.quoted = tag == "!";
-    node.place = scalar_place(mark, node.text, node.quoted);
-    last_ = {node.place, node.quoted, expects_key(),
-             stack_.empty() ? 0 : stack_.back().node.place.begin};
-    if (const auto wrong = misread(source_, last_)) throw GaveUp{*wrong};
-    // A folded text has a last line break, which means nothing.
+    std::ranges::replace(node.text, kQuestionMarkMask, '?');
+    node.is_quoted = tag == "!";
+    node.span = scalar_span(mark, node.text, node.is_quoted);
+    last_scalar_ = {node.span, node.is_quoted, expects_key(),
+                    stack_.empty() ? 0 : stack_.back().node.span.begin};
+    if (const auto error = diagnose_scalar(source_, last_scalar_)) throw FatalYamlError{*error};
+    // Drop the trailing line breaks of a block scalar.
     while (node.text.ends_with('\n')) node.text.pop_back();
-    if (tag != "?" && tag != "!" && !tag.empty()) refuse_tag(clamp(mark.pos));
-    count(1, mark);
-    add(std::move(node), anchor);
+    if (tag != "?" && tag != "!" && !tag.empty()) report_tag(clamp_offset(mark.pos));
+    count_values(1, mark);
+    add_value(std::move(node), anchor);
   }
 
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value) override {
-    open(Node::Kind::sequence, mark, tag, anchor);
+    open_collection(YamlValue::Kind::sequence, mark, tag, anchor);
   }
-  void OnSequenceEnd() override { close(); }
+  void OnSequenceEnd() override { close_collection(); }
   void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   YAML::EmitterStyle::value) override {
-    open(Node::Kind::map, mark, tag, anchor);
+    open_collection(YamlValue::Kind::map, mark, tag, anchor);
   }
-  void OnMapEnd() override { close(); }
+  void OnMapEnd() override { close_collection(); }
 
-  Place from(const YAML::Mark& mark) const {
-    const auto begin = mark.is_null() ? last_end_ : clamp(mark.pos);
+  SourceSpan span_at(const YAML::Mark& mark) const {
+    const auto begin = mark.is_null() ? last_end_offset_ : clamp_offset(mark.pos);
     return {begin, begin};
   }
 
-  /// Where the library stopped, with what it had read.
-  Stopped stopped(const YAML::Exception& error) const {
-    return {from(error.mark).begin, error.msg, last_};
+  /// Returns the position and message of a yaml-cpp error, with the last scalar before it.
+  YamlFailure describe_failure(const YAML::Exception& error) const {
+    return {span_at(error.mark).begin, error.msg, last_scalar_};
   }
 
  private:
-  struct Open {
-    Node node;
+  struct OpenCollection {
+    YamlValue node;
     YAML::anchor_t anchor = 0;
-    bool has_key = false;
-    Node key;
-    std::vector<MapEntry> merged;  ///< of the maps under '<<'
-    std::size_t nodes_before = 0;
-    std::map<std::string, std::uint32_t> seen;  ///< keys of a large map, and where they stand
+    bool has_pending_key = false;
+    YamlValue pending_key;
+    std::vector<MapEntry> merged_entries;  ///< from the maps under the merge key `<<`
+    std::size_t values_before = 0;
+    std::map<std::string, std::uint32_t> key_offsets;  ///< built only for large maps
   };
-  struct Anchored {
-    Node node;
-    std::size_t size = 0;
+  struct AnchoredValue {
+    YamlValue node;
+    std::size_t value_count = 0;
   };
 
   bool expects_key() const {
-    return !stack_.empty() && stack_.back().node.kind == Node::Kind::map && !stack_.back().has_key;
+    return !stack_.empty() && stack_.back().node.kind == YamlValue::Kind::map &&
+           !stack_.back().has_pending_key;
   }
 
-  std::uint32_t clamp(int position) const {
+  std::uint32_t clamp_offset(int position) const {
     return static_cast<std::uint32_t>(
         std::clamp<std::int64_t>(position, 0, static_cast<std::int64_t>(source_.text().size())));
   }
 
-  Place written_null(const YAML::Mark& mark) const {
-    Place place = from(mark);
-    const std::string_view rest = std::string_view(source_.text()).substr(place.begin);
+  SourceSpan null_span(const YAML::Mark& mark) const {
+    SourceSpan span = span_at(mark);
+    const std::string_view rest = std::string_view(source_.text()).substr(span.begin);
     for (const std::string_view word : {"~", "null", "Null", "NULL"}) {
       if (rest.starts_with(word)) {
-        place.end = place.begin + static_cast<std::uint32_t>(word.size());
-        return place;
+        span.end = span.begin + static_cast<std::uint32_t>(word.size());
+        return span;
       }
     }
-    // Nothing is written: point behind the key.
-    return {last_end_, last_end_};
+    // The value is omitted, so point just after the key.
+    return {last_end_offset_, last_end_offset_};
   }
 
-  /// The library tells where a scalar begins, not where it ends: that is found in the text.
-  Place scalar_place(const YAML::Mark& mark, const std::string& value, bool quoted) const {
+  /// Returns the span of a scalar. yaml-cpp reports only its start, so this scans for the end.
+  SourceSpan scalar_span(const YAML::Mark& mark, const std::string& value, bool is_quoted) const {
     const std::string& text = source_.text();
-    std::uint32_t begin = clamp(mark.pos);
-    if (begin < text.size() && text[begin] == '&') {  // an anchor stands before it
-      begin = clamp(static_cast<int>(std::min(text.find_first_of(" \n", begin), text.size())));
-      begin = clamp(static_cast<int>(std::min(text.find_first_not_of(" \n", begin), text.size())));
+    std::uint32_t begin = clamp_offset(mark.pos);
+    if (begin < text.size() && text[begin] == '&') {  // skip the anchor
+      begin =
+          clamp_offset(static_cast<int>(std::min(text.find_first_of(" \n", begin), text.size())));
+      begin = clamp_offset(
+          static_cast<int>(std::min(text.find_first_not_of(" \n", begin), text.size())));
     }
     std::uint32_t i = begin;
     const auto size = static_cast<std::uint32_t>(text.size());
@@ -196,10 +175,10 @@ class TreeBuilder final : public YAML::EventHandler {
       }
       return {begin, size};
     }
-    if (!quoted && text.compare(begin, value.size(), value) == 0) {
+    if (!is_quoted && text.compare(begin, value.size(), value) == 0) {
       return {begin, begin + static_cast<std::uint32_t>(value.size())};
     }
-    // A plain scalar over several lines, or a block scalar: match word by word.
+    // A multi-line plain scalar or a block scalar: match the characters, ignoring white space.
     for (const char c : value) {
       if (c == ' ' || c == '\n' || c == '\t') continue;
       while (i < size && text[i] != c) ++i;
@@ -208,50 +187,52 @@ class TreeBuilder final : public YAML::EventHandler {
     return {begin, std::min(i, size)};
   }
 
-  void refuse_tag(std::uint32_t begin) {
+  void report_tag(std::uint32_t begin) {
     const std::string& text = source_.text();
     const std::size_t end = std::min(text.find_first_of(" \n", begin), text.size());
-    diagnostics_.add({begin, static_cast<std::uint32_t>(end)}, "a YAML tag; the language has none",
-                     "leave it out");
+    diagnostics_.add_error({begin, static_cast<std::uint32_t>(end)},
+                           "a YAML tag; the language has none", "leave it out");
   }
 
-  void count(std::size_t nodes, const YAML::Mark& mark) {
-    nodes_ += nodes;
-    if (nodes_ > kMostNodes) {
-      throw GaveUp{{from(mark), fmt::format("more than {} values", kMostNodes),
-                    "write ranges of components, like web-[1..1000], instead of single ones"}};
+  void count_values(std::size_t nodes, const YAML::Mark& mark) {
+    value_count_ += nodes;
+    if (value_count_ > kMaxYamlValues) {
+      throw FatalYamlError{
+          {span_at(mark), fmt::format("more than {} values", kMaxYamlValues),
+           "write ranges of components, like web-[1..1000], instead of single ones"}};
     }
   }
 
-  void open(Node::Kind kind, const YAML::Mark& mark, const std::string& tag,
-            YAML::anchor_t anchor) {
-    if (stack_.size() >= kDeepest) {
-      throw GaveUp{{from(mark), fmt::format("nested deeper than {} levels", kDeepest), {}}};
+  void open_collection(YamlValue::Kind kind, const YAML::Mark& mark, const std::string& tag,
+                       YAML::anchor_t anchor) {
+    if (stack_.size() >= kMaxYamlDepth) {
+      throw FatalYamlError{
+          {span_at(mark), fmt::format("nested deeper than {} levels", kMaxYamlDepth), {}}};
     }
-    Open opened;
-    opened.nodes_before = nodes_;
-    count(1, mark);
+    OpenCollection opened;
+    opened.values_before = value_count_;
+    count_values(1, mark);
     opened.node.kind = kind;
-    opened.node.place = from(mark);
+    opened.node.span = span_at(mark);
     opened.anchor = anchor;
-    if (tag != "?" && tag != "!" && !tag.empty()) refuse_tag(opened.node.place.begin);
+    if (tag != "?" && tag != "!" && !tag.empty()) report_tag(opened.node.span.begin);
     stack_.push_back(std::move(opened));
   }
 
-  void close() {
-    Open closed = std::move(stack_.back());
+  void close_collection() {
+    OpenCollection closed = std::move(stack_.back());
     stack_.pop_back();
-    Node& node = closed.node;
-    if (!closed.merged.empty()) take_merged(closed);
-    node.place.end = std::max(node.place.begin, last_end_);
+    YamlValue& node = closed.node;
+    if (!closed.merged_entries.empty()) apply_merged_entries(closed);
+    node.span.end = std::max(node.span.begin, last_end_offset_);
     const std::string& text = source_.text();
-    std::size_t first = node.place.begin;
-    if (first < text.size() && text[first] == '&') {  // an anchor stands before it
+    std::size_t first = node.span.begin;
+    if (first < text.size() && text[first] == '&') {  // skip the anchor
       first = text.find_first_not_of(" \n", text.find_first_of(" \n", first));
     }
     if (first < text.size() && (text[first] == '{' || text[first] == '[')) {
-      // Flow style: up to the closing bracket, past what may stand before it.
-      std::uint32_t i = std::max(node.place.end, static_cast<std::uint32_t>(first) + 1);
+      // Flow style: extend the span to the closing bracket, skipping comments.
+      std::uint32_t i = std::max(node.span.end, static_cast<std::uint32_t>(first) + 1);
       while (i < text.size() && text[i] != '}' && text[i] != ']') {
         if (text[i] == '#') {
           while (i < text.size() && text[i] != '\n') ++i;
@@ -259,197 +240,209 @@ class TreeBuilder final : public YAML::EventHandler {
           ++i;
         }
       }
-      node.place.end = std::min(i + 1, static_cast<std::uint32_t>(text.size()));
+      node.span.end = std::min(i + 1, static_cast<std::uint32_t>(text.size()));
     }
-    last_end_ = node.place.end;
-    nested_size_ = nodes_ - closed.nodes_before;
-    add(std::move(node), closed.anchor);
+    last_end_offset_ = node.span.end;
+    last_subtree_size_ = value_count_ - closed.values_before;
+    add_value(std::move(node), closed.anchor);
   }
 
-  void add(Node node, YAML::anchor_t anchor) {
-    if (node.kind == Node::Kind::scalar || node.kind == Node::Kind::null) {
-      last_end_ = std::max(last_end_, node.place.end);
-      nested_size_ = 1;
+  void add_value(YamlValue node, YAML::anchor_t anchor) {
+    if (node.kind == YamlValue::Kind::scalar || node.kind == YamlValue::Kind::null) {
+      last_end_offset_ = std::max(last_end_offset_, node.span.end);
+      last_subtree_size_ = 1;
     }
-    if (anchor != 0) anchored_[anchor] = {node, nested_size_};
+    if (anchor != 0) anchors_[anchor] = {node, last_subtree_size_};
     if (stack_.empty()) {
       root_ = std::move(node);
       return;
     }
-    Open& parent = stack_.back();
-    if (parent.node.kind == Node::Kind::sequence) {
-      std::vector<Node>& items = parent.node.items;
-      if (items.empty() || !belongs_to(items.back(), node)) items.push_back(std::move(node));
-    } else if (!parent.has_key) {
-      parent.key = std::move(node);
-      parent.has_key = true;
+    OpenCollection& parent = stack_.back();
+    if (parent.node.kind == YamlValue::Kind::sequence) {
+      std::vector<YamlValue>& items = parent.node.items;
+      if (items.empty() || !rejoin_distribution(items.back(), node))
+        items.push_back(std::move(node));
+    } else if (!parent.has_pending_key) {
+      parent.pending_key = std::move(node);
+      parent.has_pending_key = true;
     } else {
-      parent.has_key = false;
-      insert(parent, std::move(node));
+      parent.has_pending_key = false;
+      insert_entry(parent, std::move(node));
     }
   }
 
-  /// Where a key stands already.
-  static std::optional<std::uint32_t> place_of(Open& map, const std::string& key) {
-    constexpr std::size_t kFew = 16;  // most maps have no more, and are looked through
+  /// Returns the source offset of `key` if `map` already has it.
+  static std::optional<std::uint32_t> find_key_offset(OpenCollection& map, const std::string& key) {
+    constexpr std::size_t kLinearSearchLimit = 16;  // most maps have fewer keys
     const std::vector<MapEntry>& entries = map.node.entries;
-    if (entries.size() < kFew) {
-      const auto at = std::find_if(entries.begin(), entries.end(),
+    if (entries.size() < kLinearSearchLimit) {
+      const auto it = std::find_if(entries.begin(), entries.end(),
                                    [&](const MapEntry& entry) { return entry.key.text == key; });
-      return at == entries.end() ? std::nullopt : std::optional(at->key.place.begin);
+      return it == entries.end() ? std::nullopt : std::optional(it->key.span.begin);
     }
-    for (std::size_t i = map.seen.size(); i < entries.size(); ++i) {
-      map.seen.emplace(entries[i].key.text, entries[i].key.place.begin);
+    for (std::size_t i = map.key_offsets.size(); i < entries.size(); ++i) {
+      map.key_offsets.emplace(entries[i].key.text, entries[i].key.span.begin);
     }
-    const auto at = map.seen.find(key);
-    return at == map.seen.end() ? std::nullopt : std::optional(at->second);
+    const auto it = map.key_offsets.find(key);
+    return it == map.key_offsets.end() ? std::nullopt : std::optional(it->second);
   }
 
-  /// Keys that a map has from others, before its own.
-  static void take_merged(Open& map) {
-    std::vector<MapEntry> own = std::move(map.node.entries);
+  /// Inserts the entries merged with `<<` before the map's own, unless their keys already exist.
+  static void apply_merged_entries(OpenCollection& map) {
+    std::vector<MapEntry> own_entries = std::move(map.node.entries);
     map.node.entries.clear();
-    const auto has = [](const std::vector<MapEntry>& entries, const std::string& key) {
+    const auto contains_key = [](const std::vector<MapEntry>& entries, const std::string& key) {
       return std::any_of(entries.begin(), entries.end(),
                          [&](const MapEntry& entry) { return entry.key.text == key; });
     };
-    for (MapEntry& entry : map.merged) {
-      if (has(own, entry.key.text) || has(map.node.entries, entry.key.text)) continue;
+    for (MapEntry& entry : map.merged_entries) {
+      if (contains_key(own_entries, entry.key.text) ||
+          contains_key(map.node.entries, entry.key.text))
+        continue;
       map.node.entries.push_back(std::move(entry));
     }
-    std::move(own.begin(), own.end(), std::back_inserter(map.node.entries));
+    std::move(own_entries.begin(), own_entries.end(), std::back_inserter(map.node.entries));
   }
 
-  /// <<: *web, or <<: [*web, *large]: their keys are this map's, where it has none of its own
-  /// (yaml.org/type/merge.html).
-  void merge(Open& map, const Node& value) {
-    if (value.kind == Node::Kind::null) return;
-    const std::vector<Node> one{value};
-    const std::vector<Node>& all = value.kind == Node::Kind::sequence ? value.items : one;
-    for (const Node& each : all) {
-      if (each.kind != Node::Kind::map) {
-        diagnostics_.add(map.key.place,
-                         fmt::format("'<<' is {}; expected an alias of a map, or a list of them",
-                                     each.described()));
+  /// Handles `<<: *web` and `<<: [*web, *large]`. The map inherits the keys that it does not define
+  /// itself (yaml.org/type/merge.html).
+  void collect_merged_entries(OpenCollection& map, const YamlValue& value) {
+    if (value.kind == YamlValue::Kind::null) return;
+    const std::vector<YamlValue> single{value};
+    const std::vector<YamlValue>& maps =
+        value.kind == YamlValue::Kind::sequence ? value.items : single;
+    for (const YamlValue& map_value : maps) {
+      if (map_value.kind != YamlValue::Kind::map) {
+        diagnostics_.add_error(
+            map.pending_key.span,
+            fmt::format("'<<' is {}; expected an alias of a map, or a list of them",
+                        map_value.describe()));
         return;
       }
-      for (const MapEntry& entry : each.entries) {
-        map.merged.push_back(entry);
-        map.merged.back().key.place = map.key.place;
+      for (const MapEntry& entry : map_value.entries) {
+        map.merged_entries.push_back(entry);
+        map.merged_entries.back().key.span = map.pending_key.span;
       }
     }
   }
 
-  static std::ptrdiff_t open_parentheses(const std::string& text) {
+  static std::ptrdiff_t count_open_parentheses(const std::string& text) {
     return std::count(text.begin(), text.end(), '(') - std::count(text.begin(), text.end(), ')');
   }
 
-  /// weibull(shape=1.3, mean=4y) inside {…} or […]: the comma is YAML's, and cuts the law in two.
-  bool belongs_to(Node& before, const Node& rest) {
-    if (before.kind != Node::Kind::scalar || before.quoted || rest.quoted) return false;
-    if (rest.kind != Node::Kind::scalar || open_parentheses(before.text) <= 0) return false;
-    before.text += " " + rest.text;
-    before.place.end = rest.place.end;
-    if (open_parentheses(before.text) == 0) {
-      diagnostics_.add(before.place, "a comma between arguments; expected a space",
-                       "write " + before.text);
+  /// Rejoins "weibull(shape=1.3, mean=4y)", which YAML splits at the comma inside {…} or […], and
+  /// reports the comma. Returns true if `rest` was appended to `previous`.
+  bool rejoin_distribution(YamlValue& previous, const YamlValue& rest) {
+    if (previous.kind != YamlValue::Kind::scalar || previous.is_quoted || rest.is_quoted)
+      return false;
+    if (rest.kind != YamlValue::Kind::scalar || count_open_parentheses(previous.text) <= 0)
+      return false;
+    previous.text += " " + rest.text;
+    previous.span.end = rest.span.end;
+    if (count_open_parentheses(previous.text) == 0) {
+      diagnostics_.add_error(previous.span, "a comma between arguments; expected a space",
+                             "write " + previous.text);
     }
     return true;
   }
 
-  /// {capacity: 12,000/min}: the same of a number.
-  bool goes_on(Node& before, const Node& rest) {
-    if (before.kind != Node::Kind::scalar || before.quoted || rest.quoted) return false;
+  /// Rejoins a number that YAML split at its comma, as in {capacity: 12,000/min}, and reports it.
+  bool rejoin_number(YamlValue& previous, const YamlValue& rest) {
+    if (previous.kind != YamlValue::Kind::scalar || previous.is_quoted || rest.is_quoted)
+      return false;
     if (rest.text.empty() || !is_digit(rest.text[0]) ||
-        number_length(before.text) != before.text.size()) {
+        number_prefix_length(previous.text) != previous.text.size()) {
       return false;
     }
-    const bool is_share = rest.text.find('%') != std::string::npos;
-    const auto whole = without_separators(before.text + "," + rest.text, is_share);
-    if (!whole) return false;
-    before.text = *whole;
-    before.place.end = rest.place.end;
-    diagnostics_.add(before.place, "a comma inside a number", "write " + before.text);
+    const bool is_fraction = rest.text.find('%') != std::string::npos;
+    const auto number = normalise_separators(previous.text + "," + rest.text, is_fraction);
+    if (!number) return false;
+    previous.text = *number;
+    previous.span.end = rest.span.end;
+    diagnostics_.add_error(previous.span, "a comma inside a number", "write " + previous.text);
     return true;
   }
 
-  /// "kind:node" is one word to YAML, with nothing behind it.
-  void part(Node& key, Node& value) {
-    const std::size_t length = key_without_space(key.text);
-    if (key.quoted || value.kind != Node::Kind::null || value.place.end > value.place.begin ||
-        length == 0 || source_.at(key.place) != key.text) {
+  /// Splits "kind:node", which YAML reads as a key without a value, and reports the missing space.
+  void split_missing_space(YamlValue& key, YamlValue& value) {
+    const std::size_t length = unspaced_key_length(key.text);
+    if (key.is_quoted || value.kind != YamlValue::Kind::null || value.span.end > value.span.begin ||
+        length == 0 || source_.text_at(key.span) != key.text) {
       return;
     }
-    const Diagnostic wrong = missing_space(source_, key.place);
-    diagnostics_.add(wrong.place, wrong.message, wrong.hint);
-    value.kind = Node::Kind::scalar;
+    const Diagnostic error = missing_space_error(source_, key.span);
+    diagnostics_.add_error(error.span, error.message, error.hint);
+    value.kind = YamlValue::Kind::scalar;
     value.text = key.text.substr(length);
-    value.place = {key.place.begin + static_cast<std::uint32_t>(length), key.place.end};
+    value.span = {key.span.begin + static_cast<std::uint32_t>(length), key.span.end};
     key.text.resize(length - 1);
-    key.place.end = value.place.begin - 1;
+    key.span.end = value.span.begin - 1;
   }
 
-  void insert(Open& map, Node value) {
-    Node& key = map.key;
-    if (key.kind != Node::Kind::scalar) {
-      if (key.kind == Node::Kind::null && value.kind == Node::Kind::null) return;  // {a: 1, }
-      diagnostics_.add(key.place, fmt::format("a key is {}; expected a name", key.described()));
+  void insert_entry(OpenCollection& map, YamlValue value) {
+    YamlValue& key = map.pending_key;
+    if (key.kind != YamlValue::Kind::scalar) {
+      // Trailing comma, as in {a: 1, }.
+      if (key.kind == YamlValue::Kind::null && value.kind == YamlValue::Kind::null) return;
+      diagnostics_.add_error(key.span, fmt::format("a key is {}; expected a name", key.describe()));
       return;
     }
-    if (key.text == "<<" && !key.quoted) return merge(map, value);
-    if (value.kind == Node::Kind::null && !map.node.entries.empty() &&
-        (belongs_to(map.node.entries.back().value, key) ||
-         goes_on(map.node.entries.back().value, key))) {
+    if (key.text == "<<" && !key.is_quoted) return collect_merged_entries(map, value);
+    if (value.kind == YamlValue::Kind::null && !map.node.entries.empty() &&
+        (rejoin_distribution(map.node.entries.back().value, key) ||
+         rejoin_number(map.node.entries.back().value, key))) {
       return;
     }
-    part(key, value);
-    if (const std::optional<std::uint32_t> before = place_of(map, key.text)) {
-      diagnostics_.add(key.place, fmt::format("duplicate key '{}'; line {} has it already",
-                                              key.text, source_.position(*before).line));
+    split_missing_space(key, value);
+    if (const std::optional<std::uint32_t> earlier_offset = find_key_offset(map, key.text)) {
+      diagnostics_.add_error(key.span,
+                             fmt::format("duplicate key '{}'; line {} has it already", key.text,
+                                         source_.position(*earlier_offset).line));
       return;
     }
     map.node.entries.push_back({std::move(key), std::move(value)});
   }
 
-  const Source& source_;
+  const SourceText& source_;
   Diagnostics& diagnostics_;
-  Node root_;
-  std::vector<Open> stack_;
-  std::map<YAML::anchor_t, Anchored> anchored_;
-  std::size_t nodes_ = 0;
-  std::size_t repeated_ = 0;  ///< by aliases
-  std::size_t nested_size_ = 0;
-  std::uint32_t last_end_ = 0;
-  Scalar last_;
+  YamlValue root_;
+  std::vector<OpenCollection> stack_;
+  std::map<YAML::anchor_t, AnchoredValue> anchors_;
+  std::size_t value_count_ = 0;
+  std::size_t aliased_count_ = 0;
+  std::size_t last_subtree_size_ = 0;
+  std::uint32_t last_end_offset_ = 0;
+  ScalarToken last_scalar_;
 };
 
-/// The first document that says something. Marks of others mean nothing, where those are empty.
-Node read_first(YAML::Parser& parser, std::optional<TreeBuilder>& builder, const Source& source,
-                Diagnostics& diagnostics) {
-  Node root;
-  int empty = 0;
+/// Returns the first non-empty YAML document. A second non-empty document is an error.
+YamlValue parse_first_document(YAML::Parser& parser, std::optional<TreeBuilder>& builder,
+                               const SourceText& source, Diagnostics& diagnostics) {
+  YamlValue root;
+  int empty_count = 0;
   while (parser.HandleNextDocument(builder.emplace(source, diagnostics))) {
-    Node next = builder->take();
-    if (next.kind == Node::Kind::null) {
-      if (root.kind == Node::Kind::null) root.place = next.place;
-      // At a comma outside of {…} and […] the library finds nothing, again and again.
-      constexpr int kMostEmpty = 1'000;
-      if (++empty <= kMostEmpty) continue;
-      const std::size_t at = source.text().find_first_not_of(" \t\r\n", root.place.end);
-      const auto place = static_cast<std::uint32_t>(std::min(at, source.text().size() - 1));
-      throw GaveUp{{{place, place + 1}, "nothing can stand here; expected a key", {}}};
+    YamlValue next = builder->take_root();
+    if (next.kind == YamlValue::Kind::null) {
+      if (root.kind == YamlValue::Kind::null) root.span = next.span;
+      // At a comma outside {…} and […], yaml-cpp returns empty documents endlessly.
+      constexpr int kMaxEmptyDocuments = 1'000;
+      if (++empty_count <= kMaxEmptyDocuments) continue;
+      const std::size_t pos = source.text().find_first_not_of(" \t\r\n", root.span.end);
+      const auto offset = static_cast<std::uint32_t>(std::min(pos, source.text().size() - 1));
+      throw FatalYamlError{{{offset, offset + 1}, "nothing can stand here; expected a key", {}}};
     }
-    if (root.kind == Node::Kind::null) {
+    if (root.kind == YamlValue::Kind::null) {
       root = std::move(next);
       continue;
     }
-    const std::size_t before = source.text().rfind("\n---", next.place.begin);
-    if (before == std::string::npos || before < root.place.end) {
-      const std::optional<Diagnostic> wrong = wrong_indent(source, next.place.begin);
-      throw GaveUp{wrong.value_or(Diagnostic{next.place, "text behind the document", {}})};
+    const std::size_t marker = source.text().rfind("\n---", next.span.begin);
+    if (marker == std::string::npos || marker < root.span.end) {
+      const std::optional<Diagnostic> error = diagnose_indent_at(source, next.span.begin);
+      throw FatalYamlError{error.value_or(Diagnostic{next.span, "text behind the document", {}})};
     }
-    const auto mark = static_cast<std::uint32_t>(before + 1);
-    diagnostics.add({mark, next.place.end}, "a second YAML document; expected one", "leave it out");
+    const auto mark = static_cast<std::uint32_t>(marker + 1);
+    diagnostics.add_error({mark, next.span.end}, "a second YAML document; expected one",
+                          "leave it out");
     break;
   }
   return root;
@@ -457,35 +450,37 @@ Node read_first(YAML::Parser& parser, std::optional<TreeBuilder>& builder, const
 
 }  // namespace
 
-Node read_document(const Source& source, Diagnostics& diagnostics) {
+YamlValue parse_yaml(const SourceText& source, Diagnostics& diagnostics) {
   const std::string& text = source.text();
-  if (text.size() > kMostBytes) {
-    diagnostics.add(
-        {0, 0}, fmt::format("the file has {} bytes; at most {} are read", text.size(), kMostBytes));
+  if (text.size() > kMaxDocumentBytes) {
+    diagnostics.add_error({0, 0}, fmt::format("the file has {} bytes; at most {} are read",
+                                              text.size(), kMaxDocumentBytes));
     return {};
   }
   if (const std::size_t zero = text.find('\0'); zero != std::string::npos) {
-    const auto at = static_cast<std::uint32_t>(zero);
-    diagnostics.add({at, at}, "a zero byte: this is not a text file");
+    const auto pos = static_cast<std::uint32_t>(zero);
+    diagnostics.add_error({pos, pos}, "a zero byte: this is not a text file");
     return {};
   }
-  if (const std::size_t bad = first_bad_byte(text); bad != text.size()) {
-    const auto at = static_cast<std::uint32_t>(bad);
-    diagnostics.add({at, at}, "a byte that is not UTF-8", "save the file in the encoding UTF-8");
+  if (const std::size_t bad = find_invalid_utf8(text); bad != text.size()) {
+    const auto pos = static_cast<std::uint32_t>(bad);
+    diagnostics.add_error({pos, pos}, "a byte that is not UTF-8",
+                          "save the file in the encoding UTF-8");
     return {};
   }
 
   std::optional<TreeBuilder> builder;
-  std::istringstream stream(without_question_marks(text));
+  std::istringstream stream(mask_question_marks(text));
   try {
     YAML::Parser parser(stream);
-    return read_first(parser, builder, source, diagnostics);
-  } catch (const GaveUp& gave_up) {
-    diagnostics.add(gave_up.why.place, gave_up.why.message, gave_up.why.hint);
+    return parse_first_document(parser, builder, source, diagnostics);
+  } catch (const FatalYamlError& fatal) {
+    diagnostics.add_error(fatal.diagnostic.span, fatal.diagnostic.message, fatal.diagnostic.hint);
   } catch (const YAML::Exception& error) {
-    const Diagnostic why =
-        builder ? explained(source, builder->stopped(error)) : explained(source, {0, error.msg});
-    diagnostics.add(why.place, why.message, why.hint);
+    const Diagnostic diagnostic =
+        builder ? diagnose_yaml_failure(source, builder->describe_failure(error))
+                : diagnose_yaml_failure(source, {0, error.msg});
+    diagnostics.add_error(diagnostic.span, diagnostic.message, diagnostic.hint);
   }
   return {};
 }

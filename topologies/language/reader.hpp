@@ -1,17 +1,18 @@
-// Reads YAML (and so JSON) into located values. The only user of the YAML library.
+// Parses YAML, and therefore JSON, into a tree of `YamlValue`. Only this module uses yaml-cpp.
 #pragma once
 
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
 
-// Bounds against hostile files.
-inline constexpr std::size_t kMostBytes = 64U << 20U;
-inline constexpr std::size_t kMostNodes = kMostBytes / 8;  ///< what is written back has fewer
-inline constexpr std::size_t kMostRepeated = 1'000'000;    ///< values, by aliases
-inline constexpr std::size_t kDeepest = 24;
+// Limits that protect against malicious or runaway input.
+inline constexpr std::size_t kMaxDocumentBytes = 64U << 20U;
+/// High enough for any document that `write_yaml` produces.
+inline constexpr std::size_t kMaxYamlValues = kMaxDocumentBytes / 8;
+inline constexpr std::size_t kMaxAliasedValues = 1'000'000;  ///< total over all aliases
+inline constexpr std::size_t kMaxYamlDepth = 24;
 
-/// The root of the document. What is wrong goes to `diagnostics`; then the tree may be cut short.
-Node read_document(const Source& source, Diagnostics& diagnostics);
+/// Returns the root of the document. Errors go to `diagnostics`, and may leave the tree incomplete.
+YamlValue parse_yaml(const SourceText& source, Diagnostics& diagnostics);
 
 }  // namespace nines

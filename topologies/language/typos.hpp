@@ -1,4 +1,4 @@
-// What a person most likely meant with a text that YAML refuses, or reads otherwise.
+// Diagnoses common YAML typos, both those that the parser rejects and those that it misreads.
 #pragma once
 
 #include <optional>
@@ -7,35 +7,35 @@
 
 namespace nines {
 
-/// A text, number or word as YAML reads it.
-struct Scalar {
-  Place place = {};
-  bool quoted = false;  ///< or a block of text
+/// The location and role of a scalar that the YAML parser has read.
+struct ScalarToken {
+  SourceSpan span = {};
+  bool is_quoted = false;  ///< also true for a block scalar
   bool is_key = false;
-  std::uint32_t within = 0;  ///< where its map or list begins
+  std::uint32_t parent_offset = 0;  ///< start of the enclosing map or list
 };
 
-/// The message about a scalar that YAML reads otherwise than it is meant; none: it is as it looks.
-std::optional<Diagnostic> misread(const Source& source, const Scalar& scalar);
+/// Returns an error if `scalar` is valid YAML but looks like a typo, such as a `//` comment.
+std::optional<Diagnostic> diagnose_scalar(const SourceText& source, const ScalarToken& scalar);
 
-/// Where the YAML library stopped, and what it had read before.
-struct Stopped {
-  std::uint32_t at = 0;
-  std::string why = {};  ///< in the library's words
-  Scalar last = {};
+/// A syntax error from yaml-cpp, with the last scalar that was read before it.
+struct YamlFailure {
+  std::uint32_t offset = 0;
+  std::string message = {};  ///< as worded by yaml-cpp
+  ScalarToken last_scalar = {};
 };
 
-/// Why it stopped, at the place of the cause.
-Diagnostic explained(const Source& source, const Stopped& stopped);
+/// Returns an error that points at the likely cause of `failure`, or else yaml-cpp's message.
+Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlFailure& failure);
 
-/// Length of "title:" at the start of "title:Web shop"; 0: the text has no such start.
-std::size_t key_without_space(std::string_view text);
-/// The message about such a text.
-Diagnostic missing_space(const Source& source, Place place);
-/// "{kind: node, mttf: 9d}" of "kind:node mttf:9d"; empty: the text is no such list of keys.
-std::string map_without_spaces(std::string_view text);
+/// Returns the length of "title:" in "title:Web shop", or 0 if `text` does not start like that.
+std::size_t unspaced_key_length(std::string_view text);
+/// Returns the error for a key whose colon is not followed by a space.
+Diagnostic missing_space_error(const SourceText& source, SourceSpan span);
+/// Turns "kind:node mttf:9d" into "{kind: node, mttf: 9d}". Returns "" for any other form of text.
+std::string suggest_flow_map(std::string_view text);
 
-/// The line of a place begins further right or left than the lines beside it.
-std::optional<Diagnostic> wrong_indent(const Source& source, std::uint32_t at);
+/// Returns an error if the line at offset `pos` is not aligned with any possible sibling above it.
+std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint32_t pos);
 
 }  // namespace nines

@@ -8,86 +8,92 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMostUnfolded = 4;  // columns that are alike
-constexpr std::size_t kTop = SIZE_MAX;
+constexpr std::size_t kMaxSimilarColumns = 4;  // more than this are collapsed into one
+constexpr std::size_t kNoDomain = SIZE_MAX;
 
-class ColumnFinder {
+class ColumnPlanner {
  public:
-  ColumnFinder(const Topology& topology, bool folds, const std::set<std::string>& open)
-      : all_(topology.components), folds_(folds), open_(open) {
-    plan_.slot_of.resize(all_.size());
-    for (std::size_t c = 0; c < all_.size(); ++c) {
-      const std::size_t in = all_[c].domains.empty() ? kTop : all_[c].domains.front();
-      if (all_[c].is(Part::domain)) domains_in_[in].push_back(c);
-      if (all_[c].in_graph()) parts_in_[in].push_back(c);
+  ColumnPlanner(const Topology& topology, bool can_collapse,
+                const std::set<std::string>& expanded_keys)
+      : components_(topology.components),
+        can_collapse_(can_collapse),
+        expanded_keys_(expanded_keys) {
+    plan_.slot_by_component.resize(components_.size());
+    for (std::size_t c = 0; c < components_.size(); ++c) {
+      const std::size_t parent =
+          components_[c].domains.empty() ? kNoDomain : components_[c].domains.front();
+      if (components_[c].has_network_role(NetworkRole::domain)) child_domains_[parent].push_back(c);
+      if (components_[c].is_network_node()) direct_members_[parent].push_back(c);
     }
   }
 
-  ColumnPlan plan() {
-    add_columns(domains_in_[kTop], 0);
+  ColumnPlan build() {
+    add_columns(child_domains_[kNoDomain], 0);
     return std::move(plan_);
   }
 
  private:
-  void add_parts_below(std::size_t domain, std::vector<std::size_t>& parts) {
-    append(parts, parts_in_[domain]);
-    for (const std::size_t inner : domains_in_[domain]) add_parts_below(inner, parts);
+  void collect_components(std::size_t domain, std::vector<std::size_t>& components) {
+    append(components, direct_members_[domain]);
+    for (const std::size_t inner : child_domains_[domain]) collect_components(inner, components);
   }
 
-  void add_slot(const std::vector<std::size_t>& parts) {
-    if (parts.empty()) return;
-    for (const std::size_t part : parts) plan_.slot_of[part] = plan_.slots;
-    ++plan_.slots;
+  void add_slot(const std::vector<std::size_t>& components) {
+    if (components.empty()) return;
+    for (const std::size_t component : components)
+      plan_.slot_by_component[component] = plan_.slot_count;
+    ++plan_.slot_count;
   }
 
-  void add_without_parts(std::size_t domain) {
-    plan_.without_parts.push_back(domain);
-    for (const std::size_t inner : domains_in_[domain]) add_without_parts(inner);
+  void add_empty_domain(std::size_t domain) {
+    plan_.empty_domains.push_back(domain);
+    for (const std::size_t inner : child_domains_[domain]) add_empty_domain(inner);
   }
 
   void add_columns(const std::vector<std::size_t>& domains, std::size_t depth) {
-    std::map<std::string, std::vector<std::size_t>> alike;
-    std::vector<std::size_t> filled;
+    std::map<std::string, std::vector<std::size_t>> by_stem;
+    std::vector<std::size_t> non_empty;
     for (const std::size_t domain : domains) {
-      std::vector<std::size_t> parts;
-      add_parts_below(domain, parts);
-      if (parts.empty()) {
-        add_without_parts(domain);
+      std::vector<std::size_t> components;
+      collect_components(domain, components);
+      if (components.empty()) {
+        add_empty_domain(domain);
         continue;
       }
-      filled.push_back(domain);
-      alike[stem_of(all_[domain].name)].push_back(domain);
+      non_empty.push_back(domain);
+      by_stem[name_stem(components_[domain].name)].push_back(domain);
     }
-    for (const std::size_t domain : filled) {
-      const std::string key = stem_of(all_[domain].name) + "*";
-      const std::vector<std::size_t>& its = alike[stem_of(all_[domain].name)];
-      const bool many = folds_ && its.size() > kMostUnfolded;
-      const bool folded = many && !open_.contains(key);
-      if (folded && domain != its.front()) continue;
-      const std::size_t number = plan_.columns.size();
-      plan_.columns.push_back(
-          {folded ? its : std::vector{domain}, many ? key : "", depth, plan_.slots, 0});
-      std::vector<std::size_t> parts;
-      for (const std::size_t one : first_of(its, folded ? its.size() : 0))
-        add_parts_below(one, parts);
-      add_slot(folded ? parts : parts_in_[domain]);
-      if (!folded) add_columns(domains_in_[domain], depth + 1);
-      plan_.columns[number].end_slot = plan_.slots;
+    for (const std::size_t domain : non_empty) {
+      const std::string key = name_stem(components_[domain].name) + "*";
+      const std::vector<std::size_t>& similar = by_stem[name_stem(components_[domain].name)];
+      const bool is_collapsible = can_collapse_ && similar.size() > kMaxSimilarColumns;
+      const bool is_collapsed = is_collapsible && !expanded_keys_.contains(key);
+      if (is_collapsed && domain != similar.front()) continue;
+      const std::size_t column_index = plan_.columns.size();
+      plan_.columns.push_back({is_collapsed ? similar : std::vector{domain},
+                               is_collapsible ? key : "", depth, plan_.slot_count, 0});
+      std::vector<std::size_t> components;
+      for (const std::size_t similar_domain : first_n(similar, is_collapsed ? similar.size() : 0))
+        collect_components(similar_domain, components);
+      add_slot(is_collapsed ? components : direct_members_[domain]);
+      if (!is_collapsed) add_columns(child_domains_[domain], depth + 1);
+      plan_.columns[column_index].end_slot = plan_.slot_count;
     }
   }
 
-  const std::vector<TopologyComponent>& all_;
-  bool folds_;
-  const std::set<std::string>& open_;
-  std::map<std::size_t, std::vector<std::size_t>> domains_in_;
-  std::map<std::size_t, std::vector<std::size_t>> parts_in_;
+  const std::vector<TopologyComponent>& components_;
+  bool can_collapse_;
+  const std::set<std::string>& expanded_keys_;
+  std::map<std::size_t, std::vector<std::size_t>> child_domains_;
+  std::map<std::size_t, std::vector<std::size_t>> direct_members_;
   ColumnPlan plan_;
 };
 
 }  // namespace
 
-ColumnPlan columns_of(const Topology& topology, bool folds, const std::set<std::string>& open) {
-  return ColumnFinder(topology, folds, open).plan();
+ColumnPlan plan_columns(const Topology& topology, bool can_collapse,
+                        const std::set<std::string>& expanded_keys) {
+  return ColumnPlanner(topology, can_collapse, expanded_keys).build();
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// The lines of a drawing: which components are joined, and by what.
+// The edges of a topology's drawing: which components are connected, and in what way.
 #pragma once
 
 #include <string>
@@ -11,32 +11,32 @@ namespace nines {
 struct Connection {
   enum class Kind : unsigned char {
     link,
-    stream,  ///< writes, from copy to copy
-    chain,   ///< requests, from step to step
-    needs,
+    replication,  ///< a replication stream, from source to replica
+    request,      ///< requests, from one step of a service to the next
+    dependency,
   };
   Kind kind = Kind::link;
-  std::string name;  ///< of a link or stream; else "db→db-2", "needs:db-1", "service:shop"
+  std::string name;  ///< the link's or stream's name, or "db→db-2", "needs:db-1", "service:shop"
   std::size_t from = 0;
   std::size_t to = 0;
 };
 
-/// Links, streams and needs.
-std::vector<Connection> connections_of(const Topology& topology);
-/// From each member of a step of a service to each member of the next step.
-std::vector<Connection> chains_of(const Topology& topology);
+/// Returns the network links, replication streams and dependencies between components.
+std::vector<Connection> list_connections(const Topology& topology);
+/// Returns an edge from each member of a service's step to each member of the next step.
+std::vector<Connection> list_request_connections(const Topology& topology);
 
-/// One hop of the requests of a service: from its client, or from a group, to a group.
-struct Hop {
+/// One hop of a service's requests: from its client or a group to the next group.
+struct RequestHop {
   std::size_t service = 0;
-  Ref from;
-  std::size_t to = 0;
+  EntityRef from;
+  std::size_t to_group = 0;
 };
-std::vector<Hop> hops_of(const Topology& topology);
+std::vector<RequestHop> list_request_hops(const Topology& topology);
 
-/// The name of the stream that feeds a copy which has no stream of its own.
-inline std::string implied_stream(const std::string& group, const std::string& copy) {
-  return group + "→" + copy;
+/// Returns the name of the implicit replication stream to a replica that has no declared one.
+inline std::string implied_stream_name(const std::string& group, const std::string& replica) {
+  return group + "→" + replica;
 }
 
 }  // namespace nines

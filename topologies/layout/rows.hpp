@@ -1,4 +1,4 @@
-// Which parts share a row of the table, and the order of the rows.
+// Assigns components to the rows of the table layout, and orders the rows.
 #pragma once
 
 #include <optional>
@@ -10,25 +10,25 @@
 namespace nines {
 
 struct RowPlan {
-  /// The members of the row's own group, or of a group in it.
+  /// The direct members of the row's group, or of a group nested in it.
   struct Section {
-    std::optional<std::size_t> inner;
-    std::vector<std::size_t> parts;
+    std::optional<std::size_t> nested_group;
+    std::vector<std::size_t> components;
   };
   std::string key;
   std::optional<std::size_t> group;
   std::vector<Section> sections;
-  std::vector<std::size_t> parts() const;
+  std::vector<std::size_t> components() const;
 };
 
-/// Clients first; then groups in the order in which requests pass them, each network device before
-/// the groups behind it and hosts below their guests; then all else. Each part is in one row.
-std::vector<RowPlan> rows_of(const Topology& topology);
+/// Puts each component in one row. Clients come first, then groups in request order, then the rest.
+/// Network devices go above the groups behind them, and hosts below their guests.
+std::vector<RowPlan> plan_rows(const Topology& topology);
 
-/// The outermost group that has this one; of a shard, that of the first shard.
-std::size_t outermost(const Topology& topology, std::size_t group);
+/// Returns the top-level group that contains `group`. All shards map to their first shard.
+std::size_t outermost_group(const Topology& topology, std::size_t group);
 
-/// "web" of "web-12", "rack" of "rack-a".
-std::string stem_of(const std::string& name);
+/// Returns a name without its numbering: "web" for "web-12", "rack" for "rack-a".
+std::string name_stem(const std::string& name);
 
 }  // namespace nines

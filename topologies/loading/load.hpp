@@ -1,4 +1,7 @@
-// Loads a topology: from text to what can be simulated, or to what is wrong with it.
+// Loads a topology from text, and returns either a topology ready to simulate or the errors.
+//
+// This folder is the entry point for reading a topology; start at `load_topology`. It also makes
+// variants of a loaded topology: what_if.hpp (`--set`, `--without`) and trim.hpp (`--untouched`).
 #pragma once
 
 #include <optional>
@@ -10,34 +13,34 @@
 
 namespace nines {
 
-struct Loaded {
-  Source source;
-  Node root = {};             ///< of the document; empty where it is no YAML
-  NamedFiles files = {};      ///< that it names
-  PreparedPtr topology = {};  ///< null if there is anything wrong
-  /// Where something is wrong, what could be made out all the same: to be drawn, never compiled.
+struct LoadResult {
+  SourceText source;
+  YamlValue root = {};  ///< the parsed document; empty if the text is not valid YAML
+  DataFiles files = {};
+  PreparedTopologyPtr topology = {};  ///< null if there are errors
+  /// The partial topology if there are errors. It may be drawn, but must not be compiled.
   std::optional<Topology> draft = {};
-  std::vector<Diagnostic> diagnostics = {};  ///< in the order of the text
-  /// All that is wrong is that a service is down with everything up.
-  bool never_stands = false;
-  /// Of a topology that is good, but may not say what was meant.
+  std::vector<Diagnostic> errors = {};  ///< sorted by position in the text
+  /// True if the only errors are services that are down even with all components up.
+  bool is_never_available = false;
+  /// Likely mistakes in a topology that is otherwise valid.
   std::vector<Diagnostic> warnings = {};
-  std::vector<std::size_t> never_reached = {};  ///< copies that no write gets to, by component
-  /// What there is to tell of it: errors or, if there are none, warnings.
-  const std::vector<Diagnostic>& problems() const {
-    return diagnostics.empty() ? warnings : diagnostics;
+  /// Indices of components that no write reaches.
+  std::vector<std::size_t> unreachable_replicas = {};
+  const std::vector<Diagnostic>& errors_or_warnings() const {
+    return errors.empty() ? warnings : errors;
   }
 };
 
-/// Reads, checks and resolves a document.
-Loaded load_topology(std::string path, std::string text, NamedFiles files,
-                     Hashed hashed = Hashed::yes);
+/// Parses, checks and resolves a topology. `path` names it in messages and is not opened.
+LoadResult load_topology(std::string path, std::string text, DataFiles files,
+                         ComputeHash hashing = ComputeHash::yes);
 
-/// The same of a document that has been read, and perhaps changed since.
-Loaded load_topology(Source source, Node root, NamedFiles files);
+/// Checks and resolves a document that is already parsed, and may have been edited since.
+LoadResult load_topology(SourceText source, YamlValue root, DataFiles files);
 
-/// The same from a file. Throws std::runtime_error, with the path and the system's words, if it
-/// cannot be read.
-Loaded load_topology_file(const std::string& path, Hashed hashed = Hashed::yes);
+/// Loads a topology from a file. Throws std::runtime_error with the path and the system's error
+/// message if the file cannot be read.
+LoadResult load_topology_file(const std::string& path, ComputeHash hashing = ComputeHash::yes);
 
 }  // namespace nines

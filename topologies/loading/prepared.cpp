@@ -1,21 +1,22 @@
 #include "topologies/loading/prepared.hpp"
 
+#include "topologies/document/content_hash.hpp"
 #include "topologies/document/derived.hpp"
-#include "topologies/document/meaning.hpp"
 
 namespace nines {
 
-Prepared::Prepared(Topology topology, Hashed hashed) : Topology(std::move(topology)) {
-  if (hashed == Hashed::no) return;
-  const std::vector<ResolvedSection> sections = with_derived(*this);
-  doubts = doubts_in(sections, doubts);
-  input_hash = meaning_hash(sections, doubts, costs.currency);
+PreparedTopology::PreparedTopology(Topology topology, ComputeHash hashing)
+    : Topology(std::move(topology)) {
+  if (hashing == ComputeHash::no) return;
+  const std::vector<ResolvedSection> sections = sections_with_derived_keys(*this);
+  input_ranges = ranges_in_document_order(sections, input_ranges);
+  input_hash = compute_content_hash(sections, input_ranges, costs.currency);
 }
 
-const System& Prepared::system(Laws laws) const {
+const System& PreparedTopology::system(DistributionForm distributions) const {
   const std::lock_guard lock(mutex_);
-  std::unique_ptr<const System>& system = systems_.at(static_cast<std::size_t>(laws));
-  if (!system) system = compile(*this, laws);
+  std::unique_ptr<const System>& system = systems_.at(static_cast<std::size_t>(distributions));
+  if (!system) system = compile(*this, distributions);
   return *system;
 }
 

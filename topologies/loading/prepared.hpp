@@ -1,4 +1,4 @@
-// Prepared: a topology with its system, for all who ask something of it.
+// PreparedTopology: a valid topology that caches its compiled `System` for all users to share.
 #pragma once
 
 #include <array>
@@ -9,20 +9,20 @@
 
 namespace nines {
 
-/// Whether a topology gets its `input_hash`, and its ranges of doubt their order: all results need
-/// both, a mere check of a file neither.
-enum class Hashed : unsigned char { yes, no };
+/// Whether to compute `input_hash` and put `input_ranges` in canonical order. Any result needs
+/// both; merely validating a file needs neither.
+enum class ComputeHash : unsigned char { yes, no };
 
-class Prepared : public Topology {
+class PreparedTopology : public Topology {
  public:
-  explicit Prepared(Topology topology, Hashed hashed = Hashed::yes);
-  /// Compiled once, by the first thread that asks. Throws as `compile` does.
-  const System& system(Laws laws = Laws::as_written) const;
+  explicit PreparedTopology(Topology topology, ComputeHash hashing = ComputeHash::yes);
+  /// Returns the compiled system, and compiles it on first use. Thread-safe. Throws like `compile`.
+  const System& system(DistributionForm distributions = DistributionForm::as_written) const;
 
  private:
   mutable std::mutex mutex_;
-  mutable std::array<std::unique_ptr<const System>, 2> systems_;  ///< by Laws
+  mutable std::array<std::unique_ptr<const System>, 2> systems_;  ///< one per argument of `system`
 };
-using PreparedPtr = std::shared_ptr<const Prepared>;
+using PreparedTopologyPtr = std::shared_ptr<const PreparedTopology>;
 
 }  // namespace nines

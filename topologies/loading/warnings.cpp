@@ -8,51 +8,53 @@
 
 #include <fmt/format.h>
 
-#include "models/mechanisms/failing.hpp"
+#include "models/mechanisms/failure_modes.hpp"
 #include "topologies/reading/assumptions.hpp"
+#include "topologies/reading/host_capacity.hpp"
 #include "topologies/reading/on_call.hpp"
-#include "topologies/reading/room.hpp"
 
 namespace nines {
 namespace {
 
-/// By group, the last member that none of the others reaches though everything is up.
-std::map<std::size_t, std::size_t> members_apart(const Topology& topology, const System& system) {
-  std::map<std::size_t, std::vector<std::size_t>> reached;  // by group: how many of the others
-  for (const MembersReach& pair : system.members_reach) {
-    std::vector<std::size_t>& others = reached[pair.group];
-    others.resize(topology.groups[pair.group].members.size());
-    const bool is =
-        pair.reach == kNone<SignalId> || system.model->initial.signal[index(pair.reach)] != 0;
-    if (is) ++others[pair.a], ++others[pair.b];
+/// Maps each group to its last member that no other member reaches even with all components up.
+std::map<std::size_t, std::size_t> find_isolated_members(const Topology& topology,
+                                                         const System& system) {
+  std::map<std::size_t, std::vector<std::size_t>> peer_counts;  // by group, then by member
+  for (const MemberConnectivity& pair : system.member_connectivity) {
+    std::vector<std::size_t>& counts = peer_counts[pair.group];
+    counts.resize(topology.groups[pair.group].members.size());
+    const bool is_reachable = pair.connected == kNone<SignalId> ||
+                              system.model->initial_state.signal_values[index(pair.connected)] != 0;
+    if (is_reachable) ++counts[pair.member_a], ++counts[pair.member_b];
   }
-  std::map<std::size_t, std::size_t> apart;
-  for (const auto& [g, others] : reached) {
-    const auto alone = std::find(others.rbegin(), others.rend(), std::size_t{0});
-    if (alone == others.rend()) continue;
-    apart[g] = static_cast<std::size_t>(others.rend() - alone) - 1;
+  std::map<std::size_t, std::size_t> isolated;
+  for (const auto& [g, counts] : peer_counts) {
+    const auto it = std::find(counts.rbegin(), counts.rend(), std::size_t{0});
+    if (it == counts.rend()) continue;
+    isolated[g] = static_cast<std::size_t>(counts.rend() - it) - 1;
   }
-  return apart;
+  return isolated;
 }
 
-void warn_of_members_apart(const Topology& topology, const System& system,
+void warn_isolated_members(const Topology& topology, const System& system,
                            Diagnostics& diagnostics) {
-  for (const auto& [g, m] : members_apart(topology, system)) {
+  for (const auto& [g, m] : find_isolated_members(topology, system)) {
     const TopologyGroup& group = topology.groups[g];
     const auto name = [&](std::size_t member) {
       return topology.components[group.members[member].index].name;
     };
-    if (group.settings.has("detection") && group.settings.chosen("detection") == "vrrp") {
-      diagnostics.warn(group.place,
-                       fmt::format("'{}' is never heard by the others of '{}', though everything "
-                                   "is up: more than one will be active",
-                                   name(m), group.name),
-                       "VRRP stays in its network segment: join the members by a switch, not "
-                       "through a router or a firewall");
+    if (group.settings.has("detection") && group.settings.chosen_key("detection") == "vrrp") {
+      diagnostics.add_warning(
+          group.span,
+          fmt::format("'{}' is never heard by the others of '{}', though everything "
+                      "is up: more than one will be active",
+                      name(m), group.name),
+          "VRRP stays in its network segment: join the members by a switch, not "
+          "through a router or a firewall");
       continue;
     }
-    diagnostics.warn(
-        group.place,
+    diagnostics.add_warning(
+        group.span,
         fmt::format("'{}' is not reached by the others of '{}', though everything is up{}", name(m),
                     group.name, group.settings.has("replication") ? ": it never gets a write" : ""),
         fmt::format("write {0}-link: {{between: [{1}, {0}]}} in links", name(m),
@@ -60,31 +62,31 @@ void warn_of_members_apart(const Topology& topology, const System& system,
   }
 }
 
-/// Members of a group that go down by a fixed time, all from the same moment on.
-void warn_of_equal_times(const Topology& topology, Diagnostics& diagnostics) {
+/// Warns if two members of a group have the same fixed time to failure and the same age.
+void warn_simultaneous_failures(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
-    std::map<std::string, std::size_t> times;  // "patches 30d 0" to the first that has it
-    for (const std::size_t c : group.components()) {
+    std::map<std::string, std::size_t> first_by_schedule;  // keyed by mode, lifetime and age
+    for (const std::size_t c : group.component_members()) {
       const TopologyComponent& component = topology.components[c];
-      for (const Entry& mode : component.failures()) {
-        const bool replaced = mode.settings.has("replaced");
-        const LawPtr life = replaced
-                                ? deterministic(mode.settings.record("replaced").number("after"))
-                                : life_of(mode.settings);
-        if (!takes_down(mode.settings) || life->cv() > 0 || !std::isfinite(life->mean()) ||
-            !(repair_of(mode.settings)->mean() > 0)) {
+      for (const TableEntry& mode : component.failure_modes()) {
+        const bool is_replaced = mode.settings.has("replaced");
+        const DistributionPtr lifetime =
+            is_replaced ? deterministic(mode.settings.map("replaced").number("after"))
+                        : time_to_failure_of(mode.settings);
+        if (!takes_component_down(mode.settings) || lifetime->cv() > 0 ||
+            !std::isfinite(lifetime->mean()) || !(time_to_repair_of(mode.settings)->mean() > 0)) {
           continue;
         }
         const double age_s = component.settings->number_or("age", 0.0);
-        const auto [other, fresh] =
-            times.emplace(fmt::format("{} {} {}", mode.name.name, life->text(), age_s), c);
-        if (fresh) continue;
-        diagnostics.warn(
-            mode.name.place,
+        const auto [other, inserted] = first_by_schedule.emplace(
+            fmt::format("{} {} {}", mode.name.name, lifetime->to_string(), age_s), c);
+        if (inserted) continue;
+        diagnostics.add_warning(
+            mode.name.span,
             fmt::format("'{}' and '{}' go down at the same moments: '{}' has a fixed "
                         "time",
                         topology.components[other->second].name, component.name, mode.name.name),
-            fmt::format("write age: {:g}h in component '{}'", 0.5 * life->mean() / 3600.0,
+            fmt::format("write age: {:g}h in component '{}'", 0.5 * lifetime->mean() / 3600.0,
                         component.name));
         break;
       }
@@ -92,50 +94,50 @@ void warn_of_equal_times(const Topology& topology, Diagnostics& diagnostics) {
   }
 }
 
-/// "1.000h" is an hour here, and a thousand hours where a point parts thousands.
-void warn_of_thousands(const Node& node, Diagnostics& diagnostics) {
-  for (const Node& item : node.items) warn_of_thousands(item, diagnostics);
+/// Warns about values such as "1.000h", which is one hour here but 1000 hours in some locales.
+void warn_ambiguous_thousands(const YamlValue& node, Diagnostics& diagnostics) {
+  for (const YamlValue& item : node.items) warn_ambiguous_thousands(item, diagnostics);
   for (const MapEntry& entry : node.entries) {
     if (entry.key.text != "title" && entry.key.text != kSourceKey)
-      warn_of_thousands(entry.value, diagnostics);
+      warn_ambiguous_thousands(entry.value, diagnostics);
   }
-  if (node.kind != Node::Kind::scalar || node.text.find('.') == std::string::npos) return;
-  static const std::regex number("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
-  std::smatch found;
-  if (!std::regex_search(node.text, found, number)) return;
-  std::string decimals = found[3];
+  if (node.kind != YamlValue::Kind::scalar || node.text.find('.') == std::string::npos) return;
+  static const std::regex number_regex("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
+  std::smatch match;
+  if (!std::regex_search(node.text, match, number_regex)) return;
+  std::string decimals = match[3];
   while (!decimals.empty() && decimals.back() == '0') decimals.pop_back();
-  diagnostics.warn(
-      node.place,
-      fmt::format("\"{}\" is {}{}{} here, and not {}{}", node.text, found[2].str(),
-                  decimals.empty() ? "" : ".", decimals, found[2].str(), found[3].str()),
-      fmt::format("write {}{}{}{}, if a point parts thousands", found.prefix().str(),
-                  found[1].str(), found[2].str() + found[3].str(), found.suffix().str()));
+  diagnostics.add_warning(
+      node.span,
+      fmt::format("\"{}\" is {}{}{} here, and not {}{}", node.text, match[2].str(),
+                  decimals.empty() ? "" : ".", decimals, match[2].str(), match[3].str()),
+      fmt::format("write {}{}{}{}, if a point parts thousands", match.prefix().str(),
+                  match[1].str(), match[2].str() + match[3].str(), match.suffix().str()));
 }
 
 }  // namespace
 
-std::vector<std::size_t> copies_never_reached(const Topology& topology, const System& system) {
-  std::vector<std::size_t> copies;
-  for (const auto& [g, m] : members_apart(topology, system)) {
+std::vector<std::size_t> find_unreachable_replicas(const Topology& topology, const System& system) {
+  std::vector<std::size_t> replicas;
+  for (const auto& [g, m] : find_isolated_members(topology, system)) {
     const TopologyGroup& group = topology.groups[g];
-    if (group.settings.has("replication")) copies.push_back(group.members[m].index);
+    if (group.settings.has("replication")) replicas.push_back(group.members[m].index);
   }
-  return copies;
+  return replicas;
 }
 
-std::vector<Diagnostic> warnings_about(const Topology& topology, const Node& root,
-                                       const System* system) {
+std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlValue& root,
+                                         const System* system) {
   Diagnostics diagnostics;
-  warn_of_thousands(root, diagnostics);
-  for (const Diagnostic& idle : topology.resolved->idle_sources) {
-    diagnostics.warn(idle.place, idle.message, idle.hint);
+  warn_ambiguous_thousands(root, diagnostics);
+  for (const Diagnostic& warning : topology.resolved->unused_source_warnings) {
+    diagnostics.add_warning(warning.span, warning.message, warning.hint);
   }
-  if (system != nullptr) warn_of_members_apart(topology, *system, diagnostics);
-  warn_of_equal_times(topology, diagnostics);
-  warn_of_room(topology, diagnostics);
-  warn_of_alerts(topology, diagnostics);
-  warn_of_assumptions(topology, diagnostics);
+  if (system != nullptr) warn_isolated_members(topology, *system, diagnostics);
+  warn_simultaneous_failures(topology, diagnostics);
+  warn_about_host_headroom(topology, diagnostics);
+  warn_about_alerts(topology, diagnostics);
+  warn_about_assumptions(topology, diagnostics);
   return diagnostics.sorted();
 }
 

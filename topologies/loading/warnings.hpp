@@ -1,4 +1,4 @@
-// What is allowed, and seldom meant.
+// Warnings: finds settings that are valid but probably not intended.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,13 @@
 
 namespace nines {
 
-/// Copies that no write reaches, members that never hear one another, parts that all fail at one
-/// moment, a point that may part thousands. `system` is what the topology compiles to, if it has
-/// been; null: nothing in it can tell.
-std::vector<Diagnostic> warnings_about(const Topology& topology, const Node& root,
-                                       const System* system);
+/// Returns all warnings, e.g. about unreachable members, components that all fail at the same
+/// moment, or "1.000h" meant as 1000h. `system` is the compiled topology; if it is null, the
+/// reachability checks are skipped.
+std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlValue& root,
+                                         const System* system);
 
-/// Members of groups with copies whom none of the others reaches though everything is up.
-std::vector<std::size_t> copies_never_reached(const Topology& topology, const System& system);
+/// Returns the replicas that no other member of their group reaches even with all components up.
+std::vector<std::size_t> find_unreachable_replicas(const Topology& topology, const System& system);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// What if: a topology with other values, or without some parts, and no new file.
+// What-if analysis: applies `--set` and `--without` to a loaded topology without editing its file.
 #pragma once
 
 #include <string>
@@ -9,17 +9,17 @@
 namespace nines {
 
 struct WhatIf {
-  std::vector<std::string> set;      ///< "web-*.failures.crash.mttf=30d"
-  std::vector<std::string> without;  ///< names or patterns
-  bool empty() const { return set.empty() && without.empty(); }
+  std::vector<std::string> assignments;  ///< e.g. "web-*.failures.crash.mttf=30d"
+  std::vector<std::string> removals;     ///< names or patterns of the entries to remove
+  bool empty() const { return assignments.empty() && removals.empty(); }
 };
 
-struct Changed {
-  Loaded loaded;  ///< its source has the options behind the file, and its title names them
-  std::vector<std::string> gone = {};  ///< what went with those parts: "web-2", "work 'patch'"
-  bool is_misspelt = false;            ///< an option means nothing in this topology
+struct WhatIfResult {
+  LoadResult loaded;  ///< the options are appended to its source text and its title
+  std::vector<std::string> removed = {};  ///< includes dependants: "web-2", "work 'patch'"
+  bool has_invalid_option = false;        ///< an option is malformed or matches nothing
 };
 
-Changed changed(Loaded loaded, const WhatIf& what_if);
+WhatIfResult apply_what_if(LoadResult loaded, const WhatIf& what_if);
 
 }  // namespace nines

@@ -5,56 +5,62 @@
 namespace nines {
 namespace {
 
-void warn_of_votes(const TopologyGroup& group, Diagnostics& diagnostics) {
+void warn_about_failover_votes(const TopologyGroup& group, Diagnostics& diagnostics) {
   const Settings& s = group.settings;
   if (group.shard && group.shard->primaries_vote) {
-    if (s.has("voters") || group.shard->number > 0) return;
-    diagnostics.warn(group.place,
-                     fmt::format("a copy in '{}' is promoted only with the votes of more than half "
-                                 "of its primaries, as in Redis Cluster",
-                                 group.whole_name()),
-                     "write voters: primaries or voters: none; with none each shard fails over by "
-                     "itself");
+    if (s.has("voters") || group.shard->index > 0) return;
+    diagnostics.add_warning(
+        group.span,
+        fmt::format("a copy in '{}' is promoted only with the votes of more than half "
+                    "of its primaries, as in Redis Cluster",
+                    group.declared_name()),
+        "write voters: primaries or voters: none; with none each shard fails over by "
+        "itself");
     return;
   }
-  if (!s.truth("quorum") || s.has("witness") || group.members.size() != 2) return;
-  if (group.shard && group.shard->number > 0) return;
-  diagnostics.warn(s.at("quorum").key_place,
-                   fmt::format("'{}' never fails over: the one that is left of two members is no "
-                               "majority",
-                               group.whole_name()),
-                   "write quorum: false; for a majority add a third member or a 'witness'");
+  if (!s.boolean("quorum") || s.has("witness") || group.members.size() != 2) return;
+  if (group.shard && group.shard->index > 0) return;
+  diagnostics.add_warning(
+      s.at("quorum").key_span,
+      fmt::format("'{}' never fails over: the one that is left of two members is no "
+                  "majority",
+                  group.declared_name()),
+      "write quorum: false; for a majority add a third member or a 'witness'");
 }
 
-void warn_of_no_copy(const TopologyGroup& group, Diagnostics& diagnostics) {
-  if (!group.policy->fed_by_streams || group.members.size() > 1) return;
-  diagnostics.warn(
-      group.settings.at("members").place,
-      fmt::format("group '{}' has one member, so there is no copy", group.whole_name()), "");
+void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnostics) {
+  if (!group.policy->uses_replication_streams || group.members.size() > 1) return;
+  diagnostics.add_warning(
+      group.settings.at("members").span,
+      fmt::format("group '{}' has one member, so there is no copy", group.declared_name()), "");
 }
 
-void warn_of_surge(const Topology& topology, const TopologyWork& work, Diagnostics& diagnostics) {
+void warn_about_stateful_surge(const Topology& topology, const PlannedWork& work,
+                               Diagnostics& diagnostics) {
   if (!work.settings.has("rolling")) return;
   const TopologyGroup& group = topology.groups[*work.group];
-  const bool surge = work.settings.record("rolling").how_many("max_surge").number > 0;
-  const bool holds = group.policy->hands_over || group.policy->stores_data || group.policy->beside;
-  if (!holds || !surge || group.policy->has_roles) return;
-  diagnostics.warn(work.settings.at("rolling").key_place,
-                   fmt::format("new members of '{}' start beside the others with all data and "
-                               "roles, so that the work costs nothing",
-                               group.whole_name()),
-                   "write rolling: {max_surge: 0}; a StatefulSet of Kubernetes stops a member "
-                   "before it starts the new one");
+  const bool has_surge = work.settings.map("rolling").how_many("max_surge").number > 0;
+  const bool is_stateful =
+      group.policy->needs_handover || group.policy->stores_data || group.policy->is_look_aside;
+  if (!is_stateful || !has_surge || group.policy->has_roles) return;
+  diagnostics.add_warning(
+      work.settings.at("rolling").key_span,
+      fmt::format("new members of '{}' start beside the others with all data and "
+                  "roles, so that the work costs nothing",
+                  group.declared_name()),
+      "write rolling: {max_surge: 0}; a StatefulSet of Kubernetes stops a member "
+      "before it starts the new one");
 }
 
 }  // namespace
 
-void warn_of_assumptions(const Topology& topology, Diagnostics& diagnostics) {
+void warn_about_assumptions(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
-    warn_of_votes(group, diagnostics);
-    warn_of_no_copy(group, diagnostics);
+    warn_about_failover_votes(group, diagnostics);
+    warn_about_missing_replica(group, diagnostics);
   }
-  for (const TopologyWork& work : topology.work) warn_of_surge(topology, work, diagnostics);
+  for (const PlannedWork& work : topology.planned_work)
+    warn_about_stateful_surge(topology, work, diagnostics);
 }
 
 }  // namespace nines

@@ -1,11 +1,11 @@
-// What nines assumes where a topology does not say it, and products differ much.
+// Warns about defaults that nines assumes although real products differ widely.
 #pragma once
 
 #include "topologies/document/topology.hpp"
 
 namespace nines {
 
-/// Votes that decide on a failover, and new members beside those that hold a role or data.
-void warn_of_assumptions(const Topology& topology, Diagnostics& diagnostics);
+/// Warns about failover votes, replicated groups of one member, and `max_surge` on stateful groups.
+void warn_about_assumptions(const Topology& topology, Diagnostics& diagnostics);
 
 }  // namespace nines

@@ -9,23 +9,24 @@
 
 namespace nines {
 
-std::string hint_of_load(const Topology& topology, std::size_t group, const char* key,
-                         const char* value) {
+std::string group_workload_hint(const Topology& topology, std::size_t group, const char* key,
+                                const char* value) {
   for (const TopologyService& service : topology.services) {
-    if (contains(service.groups(), group)) return hint_of_workload(service, key, value);
+    if (contains(service.groups(), group)) return workload_hint(service, key, value);
   }
   return {};
 }
 
-std::string hint_of_workload(const TopologyService& service, const char* key, const char* value) {
-  return fmt::format("write {} in service '{}'", workload_with(service, key, value), service.name);
+std::string workload_hint(const TopologyService& service, const char* key, const char* value) {
+  return fmt::format("write {} in service '{}'", format_workload_with(service, key, value),
+                     service.name);
 }
 
-std::string workload_with(const TopologyService& service, const std::string& key,
-                          const std::string& value) {
+std::string format_workload_with(const TopologyService& service, const std::string& key,
+                                 const std::string& value) {
   std::string keys = key + ": " + value;
   if (service.settings.has("workload")) {
-    for (const auto& [name, setting] : service.settings.record("workload").values) {
+    for (const auto& [name, setting] : service.settings.map("workload").values) {
       if (name == key || setting.is_default || setting.text.empty()) continue;
       keys += fmt::format(", {}: {}", name, setting.text);
     }
@@ -35,63 +36,65 @@ std::string workload_with(const TopologyService& service, const std::string& key
 
 namespace {
 
-/// What the component is reached from: the member before it on the way of a service, or what needs
-/// it.
-std::size_t comes_before(const Topology& topology, const TopologyService& service, std::size_t c) {
-  for (const TopologyPath& path : service.paths) {
-    std::size_t before = service.from;
+/// Returns the component from which `c` is reached: the previous hop on a path of `service`, or
+/// else a component that depends on `c`, or else the client.
+std::size_t upstream_component(const Topology& topology, const TopologyService& service,
+                               std::size_t c) {
+  for (const RequestPath& path : service.paths) {
+    std::size_t previous = service.client;
     for (const std::size_t g : path.groups()) {
-      const std::vector<Ref>& members = topology.groups[g].members;
-      if (std::ranges::count(members, Ref{false, c}) > 0) return before;
-      if (c == service.from && !members.front().group) return members.front().index;
-      if (!members.front().group) before = members.front().index;
+      const std::vector<EntityRef>& members = topology.groups[g].members;
+      if (std::ranges::count(members, EntityRef{false, c}) > 0) return previous;
+      if (c == service.client && !members.front().is_group) return members.front().index;
+      if (!members.front().is_group) previous = members.front().index;
     }
   }
   for (std::size_t other = 0; other < topology.components.size(); ++other) {
-    for (const Clause& clause : topology.components[other].needs) {
-      if (std::ranges::count(clause, Ref{false, c}) > 0) return other;
+    for (const AnyOfDependency& clause : topology.components[other].dependencies) {
+      if (std::ranges::count(clause, EntityRef{false, c}) > 0) return other;
     }
   }
-  return service.from;
+  return service.client;
 }
 
 }  // namespace
 
-std::string hint_of_link(const Topology& topology, const TopologyComponent& component,
-                         const TopologyService& service) {
-  const std::set<std::size_t> linked = topology.linked();
-  if (linked.empty()) return {};  // with one link all others would need theirs
-  const auto own = static_cast<std::size_t>(&component - topology.components.data());
-  const auto forwards =
-      std::ranges::find_if(linked, [&](std::size_t c) { return topology.components[c].forwards; });
-  const std::size_t other =
-      forwards != linked.end() ? *forwards : comes_before(topology, service, own);
-  // A range may have several without one.
+std::string link_hint(const Topology& topology, const TopologyComponent& component,
+                      const TopologyService& service) {
+  const std::set<std::size_t> linked = topology.link_endpoints();
+  if (linked.empty()) return {};  // a first link would make links mandatory everywhere
+  const auto self = static_cast<std::size_t>(&component - topology.components.data());
+  const auto forwarder = std::ranges::find_if(
+      linked, [&](std::size_t c) { return topology.components[c].forwards_traffic; });
+  const std::size_t peer =
+      forwarder != linked.end() ? *forwarder : upstream_component(topology, service, self);
+  // If other components of the same range have no link either, suggest a pattern.
   std::string name = component.name;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const TopologyComponent& each = topology.components[c];
-    if (c == own || each.place.begin != component.place.begin || linked.count(c) > 0) continue;
-    const auto differs =
-        std::mismatch(name.begin(), name.end(), each.name.begin(), each.name.end());
-    name = std::string(name.begin(), differs.first) + "*";
+    const TopologyComponent& sibling = topology.components[c];
+    if (c == self || sibling.span.begin != component.span.begin || linked.count(c) > 0) continue;
+    const auto mismatch_at =
+        std::mismatch(name.begin(), name.end(), sibling.name.begin(), sibling.name.end());
+    name = std::string(name.begin(), mismatch_at.first) + "*";
     break;
   }
   return fmt::format("write {}-link: {{between: [{}, {}]}} in links", component.name,
-                     topology.components[other].name, name);
+                     topology.components[peer].name, name);
 }
 
-std::string written(const std::vector<Bundle>& path) {
-  const auto step_text = [](const Bundle& step) {
-    const std::string names = joined(step.names, ", ", &NamedAt::name);
-    return step.word.empty() ? names : fmt::format("{{{}: [{}]}}", step.word, names);
+std::string format_steps(const std::vector<TaggedNames>& path) {
+  const auto step_text = [](const TaggedNames& step) {
+    const std::string names = join(step.names, ", ", &LocatedName::name);
+    return step.tag.empty() ? names : fmt::format("{{{}: [{}]}}", step.tag, names);
   };
-  return "[" + joined(path, ", ", step_text) + "]";
+  return "[" + join(path, ", ", step_text) + "]";
 }
 
-const TopologyComponent* first_node(const Topology& topology) {
-  const auto at = std::ranges::find_if(
-      topology.components, [](const TopologyComponent& c) { return c.is(Part::end_point); });
-  return at == topology.components.end() ? nullptr : &*at;
+const TopologyComponent* first_end_point(const Topology& topology) {
+  const auto it = std::ranges::find_if(topology.components, [](const TopologyComponent& c) {
+    return c.has_network_role(NetworkRole::end_point);
+  });
+  return it == topology.components.end() ? nullptr : &*it;
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Hints that name what a topology has, so that they can be typed as they stand.
+// Builds hints for diagnostics from the topology's own names, so that users can paste them.
 #pragma once
 
 #include <string>
@@ -8,26 +8,26 @@
 
 namespace nines {
 
-/// "write workload: {reads: 100/s} in service 'shop'", of a service that passes the group; empty:
-/// there is none.
-std::string hint_of_load(const Topology& topology, std::size_t group, const char* key = "reads",
-                         const char* value = "100/s");
+/// Returns a hint such as "write workload: {reads: 100/s} in service 'shop'" for the first service
+/// that uses `group`. Returns "" if no service does.
+std::string group_workload_hint(const Topology& topology, std::size_t group,
+                                const char* key = "reads", const char* value = "100/s");
 
-/// The workload of a service with one more key, or another value of it:
-/// "workload: {writes: 20/s, reads: 5/s}".
-std::string workload_with(const TopologyService& service, const std::string& key,
-                          const std::string& value);
-/// The same as a hint.
-std::string hint_of_workload(const TopologyService& service, const char* key, const char* value);
+/// Formats the service's workload with `key` set to `value`: "workload: {writes: 20/s, reads:
+/// 5/s}".
+std::string format_workload_with(const TopologyService& service, const std::string& key,
+                                 const std::string& value);
+/// Returns the hint "write workload: {...} in service '...'", with `key` set to `value`.
+std::string workload_hint(const TopologyService& service, const char* key, const char* value);
 
-/// "write db-link: {between: [db, switch-a]} in links", for a component without a link.
-std::string hint_of_link(const Topology& topology, const TopologyComponent& component,
-                         const TopologyService& service);
+/// Returns a hint for an unlinked component: "write db-link: {between: [db, switch-a]} in links".
+std::string link_hint(const Topology& topology, const TopologyComponent& component,
+                      const TopologyService& service);
 
-/// The steps of a path as they are written: "[web, {any: [a, b]}]".
-std::string written(const std::vector<Bundle>& path);
+/// Formats the steps of a request path as YAML: "[web, {any: [a, b]}]".
+std::string format_steps(const std::vector<TaggedNames>& path);
 
-/// A node that may need something, or lie somewhere: the first that serves requests. Null: none.
-const TopologyComponent* first_node(const Topology& topology);
+/// Returns the first end point (a node that serves requests) as an example for hints, or null.
+const TopologyComponent* first_end_point(const Topology& topology);
 
 }  // namespace nines

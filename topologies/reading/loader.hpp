@@ -1,6 +1,6 @@
-// The loader: from a resolved document to a topology. loader_read.cpp reads the sections,
-// loader_names.cpp finds what names mean, loader_paths.cpp which way requests take,
-// loader_planned.cpp and loader_work.cpp what happens on purpose.
+// `Loader` turns a `Resolved` document (see resolve.hpp) into a `Topology`, which validate.hpp then
+// checks. Start reading this folder at `Loader::load` in loader_read.cpp. The other loader_*.cpp
+// files resolve names, request paths, faults, maintenance and repairs; on_call.cpp reads alerts.
 #pragma once
 
 #include <functional>
@@ -19,155 +19,159 @@ namespace nines {
 
 class Loader {
  public:
-  Loader(Resolved resolved, Diagnostics& diagnostics)
+  Loader(ResolvedDocument resolved, Diagnostics& diagnostics)
       : diagnostics_(diagnostics),
-        resolved_(*(topology_.resolved = std::make_shared<const Resolved>(std::move(resolved)))) {}
+        resolved_(*(topology_.resolved =
+                        std::make_shared<const ResolvedDocument>(std::move(resolved)))) {}
 
-  /// Finds what all names mean, and checks everything.
+  /// Resolves all names and validates the topology.
   Topology load();
-  /// The same without checks, of a document that has had them and has only lost keys since.
+  /// Skips validation. Use it only on a validated document from which keys have since been removed.
   Topology load_unchecked();
 
  private:
-  void link();
-  /// `facts`: of its groups; none of a draft.
-  Topology finish(const std::vector<GroupFacts>& facts);
+  void build_topology();
+  /// Completes and returns the topology. `facts` has one entry per group, or is empty after errors.
+  Topology finish_topology(const std::vector<GroupFacts>& facts);
   void add_components(const std::string& section);
   void add_groups();
-  /// Also one that is too wrong to be read: it has its own message.
-  bool is_group(const std::string& name) const {
+  /// True if the document declares this group, even an invalid one that was already reported.
+  bool is_group_name(const std::string& name) const {
     return std::ranges::count(resolved_.group_names, name) > 0;
   }
 
   void read_sections();
 
-  void find_currency();
+  void resolve_currency();
 
-  /// What one name, pattern or set of a selection means; of a group all shards.
-  std::vector<Ref> selected(const NamedAt& name);
-  std::vector<std::size_t> parts_of(const Settings& planned);
-  /// Work or an experiment, with its members.
-  TopologyWork planned_on(const ResolvedMap& entry);
+  /// Resolves one name, pattern or `domain:` set. A sharded group yields all its shards.
+  std::vector<EntityRef> resolve_selector(const LocatedName& name);
+  /// Returns the components, links and domains that `of` selects, each once, with groups expanded.
+  std::vector<std::size_t> selected_components(const Settings& settings);
+  /// Returns the maintenance or experiment that `entry` declares, with its members resolved.
+  PlannedWork make_planned_event(const ResolvedMap& entry);
   void check_schedules();
   void read_faults();
-  bool add_fault(const ResolvedMap& entry, std::size_t part);
+  bool add_fault(const ResolvedMap& entry, std::size_t c);
 
-  /// By component: the groups that it is in, and the components that may run on it.
-  struct Places {
+  /// For each component: the groups that it belongs to, and the components that may run on it.
+  struct ComponentUses {
     std::vector<std::vector<std::size_t>> groups;
     std::vector<std::vector<std::size_t>> guests;
   };
-  void read_work();
-  bool take_parts(TopologyWork& work);
+  void read_maintenance();
+  bool expand_selection(PlannedWork& work);
   bool can_hand_over(std::size_t c, const std::set<std::size_t>& inside,
-                     const Places& places) const;
-  bool may_leave(const TopologyGroup& group, Place place);
-  void fits_group(const Settings& work, std::size_t group);
-  void counts_fit(const TopologyWork& work);
+                     const ComponentUses& uses) const;
+  bool check_members_can_leave(const TopologyGroup& group, SourceSpan place);
+  void check_group_maintenance(const Settings& work, std::size_t group);
+  void check_member_counts(const PlannedWork& work);
   void read_experiments();
   void read_alerts();
   void read_alert(const ResolvedMap& entry);
-  void check_monitoring(const TopologyAlert& alert, const std::string& crew);
-  void check_watched(const TopologyAlert& alert, const NamedAt& name, const char* rule);
-  void clients_follow_alike(const TopologyWork& work);
-  void check_budgets();
-  void check_mistakes();
+  void check_alert_dependencies(const TopologyAlert& alert, const std::string& crew);
+  void check_alert_metric(const TopologyAlert& alert, const LocatedName& name, const char* metric);
+  void check_clients_follow(const PlannedWork& work);
+  void check_disruption_budgets();
+  void check_human_error();
   void check_repairs();
-  void check_repairs_that_need_themselves();
-  void pace_fits(const Settings& work, const TopologyGroup& group);
-  const TopologyGroup* other_role(const TopologyGroup& group) const;
+  void check_self_dependent_repairs();
+  void check_rolling_limits(const Settings& work, const TopologyGroup& group);
+  const TopologyGroup* find_conflicting_group(const TopologyGroup& group) const;
 
   void check_layout();
 
   std::vector<std::string> component_names() const;
-  /// Of those that may serve in a group.
+  /// Returns the names of the components that can be group members.
   std::vector<std::string> member_names() const;
 
-  std::vector<std::string> names_of(Part part) const;
+  std::vector<std::string> names_of(NetworkRole category) const;
 
-  /// A name that means nothing. One that stands in a section that is wrong has its message there.
-  void no_such(const NamedAt& name, const std::string& noun,
-               const std::function<std::vector<std::string>()>& names);
+  /// Reports an unknown name once. Does nothing if invalid components were already reported.
+  void report_unknown_name(const LocatedName& name, const std::string& noun,
+                           const std::function<std::vector<std::string>()>& names);
 
-  /// `own`: the domain that lies in it, and cannot be it.
-  std::optional<std::size_t> domain_called(const NamedAt& name, const std::string& own = {});
+  /// Returns the named domain, or reports an error. The hint never suggests `excluded`.
+  std::optional<std::size_t> find_domain(const LocatedName& name, const std::string& excluded = {});
 
-  void place_components();
+  void assign_domains();
 
-  void place(TopologyComponent& component, const NamedAt& name);
+  void add_to_domain(TopologyComponent& component, const LocatedName& name);
 
-  /// The components that a name, a pattern or a set stands for; sets and patterns leave out links
-  /// and domains.
-  /// `beside`: the other end of a link, which cannot be this one.
-  std::vector<std::size_t> components_called(const NamedAt& name, const std::string& beside = {});
+  /// Returns the components that a name, pattern or `domain:` set matches, or reports an error.
+  /// Patterns and sets skip links and domains. For a link, the hint never suggests `other_end`.
+  std::vector<std::size_t> find_components(const LocatedName& name,
+                                           const std::string& other_end = {});
 
-  /// Finds the ends of links. One whose other end is a pattern or a set is one link to each of it.
-  void join_links();
-  std::string hint_of_ends(const std::vector<NamedAt>& ends) const;
+  /// Resolves the ends of links. A link to a pattern or set expands into one link per match.
+  void resolve_links();
+  std::string link_ends_hint(const std::vector<LocatedName>& ends) const;
 
-  bool can_be_linked(std::size_t c, const NamedAt& name);
+  bool check_link_end(std::size_t c, const LocatedName& name);
 
-  /// Links that stand for many have been replaced by those: they go, and indices move up.
-  void drop_replaced_links();
+  /// Removes the links that were expanded into several, and renumbers the components.
+  void drop_expanded_links();
 
-  /// What a name in `needs` means.
-  std::optional<Ref> needed(const NamedAt& name, bool tell);
+  /// Resolves a name, as in `needs`, to one component, domain or group; nullopt if that fails.
+  std::optional<EntityRef> resolve_dependency(const LocatedName& name, bool report_errors);
 
-  /// `tell`: of components that one key stands for, the first tells what is wrong.
-  std::vector<Clause> clauses_of(const Settings& settings, bool tell);
+  /// Reads `needs` and `needs_any`. Within a range, only the first component reports errors.
+  std::vector<AnyOfDependency> read_dependencies(const Settings& settings, bool report_errors);
 
-  void find_needs();
+  /// Resolves the names in the settings of components and groups: dependencies, hosts, witnesses.
+  void resolve_references();
 
-  void find_hosts(TopologyComponent& component);
+  void resolve_hosts(TopologyComponent& component);
 
-  void find_members();
-  void find_first_hosts();
-  void start_on(TopologyComponent& component, const NamedAt& host,
-                const std::vector<std::size_t>& there);
-  void size_fits(const Settings& work, const TopologyGroup& group);
-  bool may_be_worked_on(const TopologyGroup& group, const NamedAt& name);
-  void find_racks(MixedKeys& keys) const;
+  void resolve_members();
+  void assign_first_hosts();
+  void set_first_host(TopologyComponent& component, const LocatedName& host,
+                      const std::vector<std::size_t>& candidates);
+  void check_resize(const Settings& work, const TopologyGroup& group);
+  bool check_maintainable(const TopologyGroup& group, const LocatedName& name);
+  void assign_racks(ShardKeyPlacement& keys) const;
   void place_shard(TopologyGroup& group);
-  /// A group with shards where one that is whole is expected.
-  void no_shards_here(const NamedAt& name);
-  void find_streams();
+  /// Reports that `name` is a sharded group where an unsharded one is required.
+  void report_unexpected_shards(const LocatedName& name);
+  void resolve_streams();
 
-  void add_members(TopologyGroup& group, const NamedAt& name, std::set<Ref>& seen);
+  void add_members(TopologyGroup& group, const LocatedName& name, std::set<EntityRef>& added);
 
   void read_services();
 
   void read_paths(TopologyService& service, const Settings& s);
 
-  bool reads_apart(const std::vector<TopologyStep>& steps) const;
-  /// Whether a queue, or a cache, is part of a path; what is wrong with it is told.
-  bool may_queue(const TopologyService& service, const std::string& queue, const TopologyPath& path,
-                 bool alone, bool last);
-  bool may_cache(const TopologyService& service, const std::string& cache, const TopologyPath& path,
-                 bool alone, bool last);
-  void add_path(TopologyService& service, Requests requests, std::vector<TopologyStep> steps,
+  /// True if a group in `steps` serves reads differently from writes.
+  bool splits_reads(const std::vector<RequestStep>& steps) const;
+  /// Returns true if `queue` belongs on `path`. Reports a misplaced or useless queue.
+  bool accept_queue(const TopologyService& service, const std::string& queue,
+                    const RequestPath& path, bool is_alone, bool is_last);
+  /// Returns true if `cache` belongs on `path`. Reports a misplaced or useless cache.
+  bool accept_cache(const TopologyService& service, const std::string& cache,
+                    const RequestPath& path, bool is_alone, bool is_last);
+  void add_path(TopologyService& service, RequestClass requests, std::vector<RequestStep> steps,
                 double offered_per_s);
-  /// The same for each shard, where a step is of shards.
-  void spread(TopologyService& service, TopologyPath path);
-  /// All shards of a group, in order; of one without shards itself.
+  /// Adds `path` to `service`: one copy per shard if a step is sharded.
+  void add_shard_paths(TopologyService& service, RequestPath path);
+  /// Returns the group indices of all shards of `g` in order, or just `g` if it is not sharded.
   std::vector<std::size_t> shards_of(std::size_t g) const;
   void name_shards();
-  std::vector<TopologyStep> steps_of(const TopologyService& service, const Settings& s,
-                                     const std::string& key);
+  std::vector<RequestStep> read_steps(const TopologyService& service, const Settings& s,
+                                      const std::string& key);
 
-  /// The group of that name; without one, none and a message.
-  /// `taken`: names that it cannot have.
-  std::optional<std::size_t> group_called(const NamedAt& name,
-                                          const std::set<std::string>& taken = {});
+  /// Returns the named group, or reports an error. The hint never suggests a name in `excluded`.
+  std::optional<std::size_t> find_group(const LocatedName& name,
+                                        const std::set<std::string>& excluded = {});
 
   Diagnostics& diagnostics_;
   Topology topology_;
-  const Resolved& resolved_;
-  std::map<std::string, std::size_t> component_of_;
-  std::map<std::size_t, std::vector<std::size_t>> members_of_;  ///< by domain
-  std::map<std::string, std::size_t> group_of_;
-  ShardPlacement placement_;  ///< of the group whose shards are being placed
-  /// Where a name was not found, with the message: all components of a range have the same.
-  std::set<std::pair<std::uint32_t, std::string>> unknown_;
+  const ResolvedDocument& resolved_;
+  std::map<std::string, std::size_t> component_by_name_;
+  std::map<std::size_t, std::vector<std::size_t>> members_by_domain_;
+  std::map<std::string, std::size_t> group_by_name_;
+  ShardPlacement placement_;  ///< of the sharded group that is being resolved
+  /// Offset and message of each unknown name reported, so that a range reports it only once.
+  std::set<std::pair<std::uint32_t, std::string>> reported_names_;
 };
 
 }  // namespace nines

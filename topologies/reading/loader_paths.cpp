@@ -9,57 +9,59 @@
 namespace nines {
 namespace {
 
-/// A queue or a cache stands by itself between two steps, once in a path: what is wrong; empty:
-/// nothing.
-std::string misplaced(const std::string& service, const char* kind, const std::string& name,
-                      const char* takes, bool alone, bool last, bool second) {
-  if (!alone) {
+/// Returns an error message unless the queue or cache is a step of its own, is not the last step,
+/// and is the only one of its kind on the path. Returns "" if it is placed correctly.
+std::string placement_error(const std::string& service, const char* kind, const std::string& name,
+                            const char* next_role, bool is_alone, bool is_last, bool is_second) {
+  if (!is_alone) {
     return fmt::format("{} '{}' is one of several groups of a step; expected it by itself", kind,
                        name);
   }
-  if (last) {
+  if (is_last) {
     return fmt::format("{} '{}' is the last step of the path; expected a group behind it that {}",
-                       kind, name, takes);
+                       kind, name, next_role);
   }
-  if (second) {
+  if (is_second) {
     return fmt::format("service '{}' passes two {}s; one behind another is not supported yet",
                        service, kind);
   }
   return {};
 }
 
-/// The path with one group as a step by itself, and not the last: "write through: [web, queue,
-/// db]".
-std::string hint_of_step(const Settings& service, const std::string& group, std::string key = {}) {
+/// Returns a hint that makes `group` a step of its own, other than the last: "write through: [web,
+/// queue, db]".
+std::string separate_step_hint(const Settings& service, const std::string& group,
+                               std::string key = {}) {
   if (key.empty()) key = service.has("through") ? "through" : "writes";
   if (!service.has(key)) return {};
-  std::vector<Bundle> steps;
-  std::size_t at = 0;
-  for (const Bundle& step : service.bundles(key)) {
-    Bundle others = step;
-    std::erase_if(others.names, [&](const NamedAt& name) { return name.name == group; });
-    if (others.names.size() < step.names.size()) at = steps.size();
-    if (others.names.size() == 1) others.word.clear();
-    if (!others.names.empty()) steps.push_back(std::move(others));
+  std::vector<TaggedNames> steps;
+  std::size_t position = 0;
+  for (const TaggedNames& step : service.tagged_names(key)) {
+    TaggedNames rest = step;
+    std::erase_if(rest.names, [&](const LocatedName& name) { return name.name == group; });
+    if (rest.names.size() < step.names.size()) position = steps.size();
+    if (rest.names.size() == 1) rest.tag.clear();
+    if (!rest.names.empty()) steps.push_back(std::move(rest));
   }
   if (steps.empty()) return {};
-  at = std::min(at, steps.size() - 1);
-  steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(at), Bundle{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", key, written(steps));
+  position = std::min(position, steps.size() - 1);
+  steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(position),
+               TaggedNames{{}, {{group, {}}}, {}});
+  return fmt::format("write {}: {}", key, format_steps(steps));
 }
 
-bool passes(const Settings& service, const char* path, const std::string& group) {
-  return std::ranges::any_of(service.bundles(path), [&](const Bundle& step) {
-    return std::ranges::count(step.names, group, &NamedAt::name) > 0;
+bool path_includes(const Settings& service, const char* key, const std::string& group) {
+  return std::ranges::any_of(service.tagged_names(key), [&](const TaggedNames& step) {
+    return std::ranges::count(step.names, group, &LocatedName::name) > 0;
   });
 }
 
-/// A path with one more step, before the last: "write reads: [cache, db]".
-std::string hint_of_path(const Settings& service, const char* path, const std::string& group) {
-  std::vector<Bundle> steps = service.bundles(path);
+/// Returns a hint that inserts `group` before the last step: "write reads: [cache, db]".
+std::string insert_step_hint(const Settings& service, const char* key, const std::string& group) {
+  std::vector<TaggedNames> steps = service.tagged_names(key);
   if (steps.empty()) return {};
-  steps.insert(steps.end() - 1, Bundle{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", path, written(steps));
+  steps.insert(steps.end() - 1, TaggedNames{{}, {{group, {}}}, {}});
+  return fmt::format("write {}: {}", key, format_steps(steps));
 }
 
 }  // namespace
@@ -68,266 +70,277 @@ void Loader::read_services() {
   for (const ResolvedMap& entry : resolved_.maps("services")) {
     TopologyService& service = topology_.services.emplace_back();
     service.name = entry.name.name;
-    service.place = entry.name.place;
+    service.span = entry.name.span;
     const Settings& s = *entry.settings;
     if (s.has("from")) {
-      const NamedAt& from = s.name("from");
-      const auto it = component_of_.find(from.name);
-      if (it == component_of_.end()) {
-        if (!resolved_.lacks_components) {
-          diagnostics_.add(from.place, fmt::format("no client is called '{}'", from.name),
-                           suggest(from.name, names_of(Part::client)));
+      const LocatedName& from = s.name("from");
+      const auto it = component_by_name_.find(from.name);
+      if (it == component_by_name_.end()) {
+        if (!resolved_.has_invalid_components) {
+          diagnostics_.add_error(from.span, fmt::format("no client is called '{}'", from.name),
+                                 suggestion_for(from.name, names_of(NetworkRole::client)));
         }
       } else {
-        service.from = it->second;
-        const Kind* kind = topology_.components[it->second].kind;
-        if (kind != nullptr && kind->record.name != "client") {
-          diagnostics_.add(from.place, fmt::format("'{}' is a {}; a service comes from a client",
-                                                   from.name, kind->record.name));
+        service.client = it->second;
+        const ComponentKind* kind = topology_.components[it->second].kind;
+        if (kind != nullptr && kind->schema.name != "client") {
+          diagnostics_.add_error(
+              from.span, fmt::format("'{}' is a {}; a service comes from a client", from.name,
+                                     kind->schema.name));
         }
       }
     }
     service.settings = s;
     read_paths(service, s);
-    service.needs = clauses_of(s, true);
+    service.dependencies = read_dependencies(s, true);
   }
 }
 
 void Loader::read_paths(TopologyService& service, const Settings& s) {
-  const Settings load = s.has("workload") ? s.record("workload") : Settings{};
-  const double reads = load.number_or("reads", 0.0);
-  const double writes = load.number_or("writes", 0.0);
-  if (s.has("workload") && !(reads + writes > 0) && !load.says("sessions")) {
-    diagnostics_.add(s.at("workload").place, "a workload without requests",
-                     "write {reads: 380/s, writes: 20/s}");
+  const Settings workload = s.has("workload") ? s.map("workload") : Settings{};
+  const double reads = workload.number_or("reads", 0.0);
+  const double writes = workload.number_or("writes", 0.0);
+  if (s.has("workload") && !(reads + writes > 0) && !workload.has_or_invalid("sessions")) {
+    diagnostics_.add_error(s.at("workload").span, "a workload without requests",
+                           "write {reads: 380/s, writes: 20/s}");
   }
   for (const char* key : {"through", "reads", "writes"}) {
-    if (s.has_refused(key)) return;
+    if (s.is_invalid(key)) return;
   }
-  const bool apart = s.has("reads") || s.has("writes");
-  if (!apart && !s.has("through")) {
-    diagnostics_.add({s.place.begin, s.place.begin + 1},
-                     fmt::format("service '{}' has no 'through'; expected the groups that a "
-                                 "request passes",
-                                 service.name));
+  const bool has_split_paths = s.has("reads") || s.has("writes");
+  if (!has_split_paths && !s.has("through")) {
+    diagnostics_.add_error({s.span.begin, s.span.begin + 1},
+                           fmt::format("service '{}' has no 'through'; expected the groups that a "
+                                       "request passes",
+                                       service.name));
     return;
   }
-  if (!apart) {
-    const std::vector<TopologyStep> steps = steps_of(service, s, "through");
-    if (!reads_apart(steps)) return spread(service, {"", Requests::all, steps, reads + writes});
-    // Reads ask otherwise than writes, along the same path. Without a workload there are both.
-    const bool none = !(reads + writes > 0);
-    if (reads > 0 || none) add_path(service, Requests::reads, steps, reads);
-    if (writes > 0 || none) add_path(service, Requests::writes, steps, writes);
+  if (!has_split_paths) {
+    const std::vector<RequestStep> steps = read_steps(service, s, "through");
+    if (!splits_reads(steps))
+      return add_shard_paths(service, {"", RequestClass::all, steps, reads + writes});
+    // Reads and writes share the steps but are served differently. Without a workload, add both.
+    const bool no_workload = !(reads + writes > 0);
+    if (reads > 0 || no_workload) add_path(service, RequestClass::reads, steps, reads);
+    if (writes > 0 || no_workload) add_path(service, RequestClass::writes, steps, writes);
     return;
   }
-  for (const Requests requests : {Requests::reads, Requests::writes}) {
-    const char* const name = requests == Requests::reads ? "reads" : "writes";
-    const double rate = requests == Requests::reads ? reads : writes;
+  for (const RequestClass requests : {RequestClass::reads, RequestClass::writes}) {
+    const char* const name = requests == RequestClass::reads ? "reads" : "writes";
+    const double rate = requests == RequestClass::reads ? reads : writes;
     if (!s.has(name) && !s.has("through")) {
-      diagnostics_.add({s.place.begin, s.place.begin + 1},
-                       fmt::format("service '{}' has no path for {}; expected '{}' or 'through'",
-                                   service.name, name, name));
+      diagnostics_.add_error(
+          {s.span.begin, s.span.begin + 1},
+          fmt::format("service '{}' has no path for {}; expected '{}' or 'through'", service.name,
+                      name, name));
       continue;
     }
     if (s.has(name) && s.has("workload") && !(rate > 0)) {
-      diagnostics_.add(s.at(name).key_place,
-                       fmt::format("a path for {}, but no {} in the workload", name, name));
+      diagnostics_.add_error(s.at(name).key_span,
+                             fmt::format("a path for {}, but no {} in the workload", name, name));
     }
-    add_path(service, requests, steps_of(service, s, s.has(name) ? name : "through"), rate);
+    add_path(service, requests, read_steps(service, s, s.has(name) ? name : "through"), rate);
   }
   if (s.has("reads") && s.has("writes")) {
-    diagnostics_.no_effect(s, "through", "reads and writes have paths of their own");
+    diagnostics_.add_no_effect(s, "through", "reads and writes have paths of their own");
   }
 }
 
-bool Loader::may_queue(const TopologyService& service, const std::string& queue,
-                       const TopologyPath& path, bool alone, bool last) {
-  const auto tell = [&](std::string message, std::string hint = {}) {
-    diagnostics_.add(service.settings.place, std::move(message), std::move(hint));
+bool Loader::accept_queue(const TopologyService& service, const std::string& queue,
+                          const RequestPath& path, bool is_alone, bool is_last) {
+  const auto reject = [&](std::string message, std::string hint = {}) {
+    diagnostics_.add_error(service.settings.span, std::move(message), std::move(hint));
     return false;
   };
-  const bool some = service.settings.has("workload") &&
-                    service.settings.record("workload").number_or("writes", 0.0) > 0;
-  const std::string wrong = misplaced(service.name, "queue", queue, "takes its writes", alone, last,
-                                      path.queue.has_value());
-  if (!wrong.empty()) {
-    return tell(wrong, alone && !last ? std::string() : hint_of_step(service.settings, queue));
+  const bool has_writes = service.settings.has("workload") &&
+                          service.settings.map("workload").number_or("writes", 0.0) > 0;
+  const std::string error = placement_error(service.name, "queue", queue, "takes its writes",
+                                            is_alone, is_last, path.queue.has_value());
+  if (!error.empty()) {
+    return reject(
+        error, is_alone && !is_last ? std::string() : separate_step_hint(service.settings, queue));
   }
-  if (!some) {
-    return tell(
+  if (!has_writes) {
+    return reject(
         fmt::format("queue '{}' has no effect: no workload says how many writes there are", queue),
-        "write " + workload_with(service, "writes", "20/s"));
+        "write " + format_workload_with(service, "writes", "20/s"));
   }
   if (queue == "reads" || queue == "writes") {
-    return tell(
+    return reject(
         fmt::format("queue '{}' is called like a class of requests; expected another name", queue));
   }
   const Settings& s = service.settings;
-  if (path.requests == Requests::reads && !s.has("reads") && s.has("writes") &&
-      !passes(s, "writes", queue)) {
-    return tell(fmt::format("queue '{}' has no effect: writes do not pass it", queue),
-                hint_of_path(s, "writes", queue));
+  if (path.request_class == RequestClass::reads && !s.has("reads") && s.has("writes") &&
+      !path_includes(s, "writes", queue)) {
+    return reject(fmt::format("queue '{}' has no effect: writes do not pass it", queue),
+                  insert_step_hint(s, "writes", queue));
   }
-  if (path.requests == Requests::reads && s.has("reads")) {
-    std::vector<Bundle> reads = s.bundles("reads");
-    std::erase_if(reads, [&](const Bundle& step) {
+  if (path.request_class == RequestClass::reads && s.has("reads")) {
+    std::vector<TaggedNames> reads = s.tagged_names("reads");
+    std::erase_if(reads, [&](const TaggedNames& step) {
       return step.names.size() == 1 && step.names.front().name == queue;
     });
-    return tell(fmt::format("queue '{}' has no effect: reads do not pass it", queue),
-                "write reads: " + written(reads));
+    return reject(fmt::format("queue '{}' has no effect: reads do not pass it", queue),
+                  "write reads: " + format_steps(reads));
   }
-  return path.requests == Requests::writes;
+  return path.request_class == RequestClass::writes;
 }
 
-bool Loader::may_cache(const TopologyService& service, const std::string& cache,
-                       const TopologyPath& path, bool alone, bool last) {
-  const auto tell = [&](std::string message, std::string hint = {}) {
-    diagnostics_.add(service.settings.place, std::move(message), std::move(hint));
+bool Loader::accept_cache(const TopologyService& service, const std::string& cache,
+                          const RequestPath& path, bool is_alone, bool is_last) {
+  const auto reject = [&](std::string message, std::string hint = {}) {
+    diagnostics_.add_error(service.settings.span, std::move(message), std::move(hint));
     return false;
   };
-  const bool reads = path.requests == Requests::reads;
-  const std::string wrong = misplaced(service.name, "cache", cache, "answers the reads it misses",
-                                      alone, last, path.cache.has_value());
-  if (!wrong.empty()) {
-    const char* const way = reads && service.settings.has("reads") ? "reads" : "";
-    return tell(wrong, alone && !last ? std::string() : hint_of_step(service.settings, cache, way));
+  const bool is_read_path = path.request_class == RequestClass::reads;
+  const std::string error =
+      placement_error(service.name, "cache", cache, "answers the reads it misses", is_alone,
+                      is_last, path.cache.has_value());
+  if (!error.empty()) {
+    const char* const path_key = is_read_path && service.settings.has("reads") ? "reads" : "";
+    return reject(error, is_alone && !is_last
+                             ? std::string()
+                             : separate_step_hint(service.settings, cache, path_key));
   }
   if (!(path.offered_per_s > 0)) {
-    if (!reads) return false;
-    return tell(
+    if (!is_read_path) return false;
+    return reject(
         fmt::format("cache '{}' has no effect: no workload says how many reads there are", cache),
-        "write " + workload_with(service, "reads", "400/s"));
+        "write " + format_workload_with(service, "reads", "400/s"));
   }
-  const bool beside_reads =
-      std::ranges::any_of(service.paths, [](const TopologyPath& p) { return p.cache.has_value(); });
-  if (!reads && !beside_reads) {
+  const bool is_on_read_path =
+      std::ranges::any_of(service.paths, [](const RequestPath& p) { return p.cache.has_value(); });
+  if (!is_read_path && !is_on_read_path) {
     const Settings& s = service.settings;
-    const bool some = s.record("workload").number_or("reads", 0.0) > 0;
-    const char* const way = s.has("reads") ? "reads" : "through";
-    if (some && passes(s, way, cache)) return false;  // it is misplaced there
-    return tell(
-        fmt::format("cache '{}' has no effect: no reads pass it", cache),
-        some ? hint_of_path(s, way, cache) : "write " + workload_with(service, "reads", "400/s"));
+    const bool has_reads = s.map("workload").number_or("reads", 0.0) > 0;
+    const char* const path_key = s.has("reads") ? "reads" : "through";
+    // the read path has reported the error
+    if (has_reads && path_includes(s, path_key, cache)) return false;
+    return reject(fmt::format("cache '{}' has no effect: no reads pass it", cache),
+                  has_reads ? insert_step_hint(s, path_key, cache)
+                            : "write " + format_workload_with(service, "reads", "400/s"));
   }
-  return reads;
+  return is_read_path;
 }
 
-/// Caches are beside the path, and only of reads; queues end it, and only that of writes.
-void Loader::add_path(TopologyService& service, Requests requests, std::vector<TopologyStep> steps,
-                      double offered_per_s) {
-  TopologyPath path;
-  path.name = requests == Requests::reads ? "reads" : "writes";
-  path.requests = requests;
+/// Adds one request class. A cache applies only to reads; a queue ends the synchronous write path.
+void Loader::add_path(TopologyService& service, RequestClass requests,
+                      std::vector<RequestStep> steps, double offered_per_s) {
+  RequestPath path;
+  path.name = requests == RequestClass::reads ? "reads" : "writes";
+  path.request_class = requests;
   path.offered_per_s = offered_per_s;
-  for (TopologyStep& step : steps) {
-    const auto is = [&](bool Policy::*what) {
+  for (RequestStep& step : steps) {
+    const auto find_group_with = [&](bool Policy::*flag) {
       return std::ranges::find_if(step.groups,
-                                  [&](std::size_t g) { return topology_.groups[g].policy->*what; });
+                                  [&](std::size_t g) { return topology_.groups[g].policy->*flag; });
     };
-    const bool alone = step.groups.size() == 1;
-    const bool last = &step == &steps.back();
-    if (const auto queue = is(&Policy::buffers); queue != step.groups.end()) {
-      if (!may_queue(service, topology_.groups[*queue].name, path, alone, last)) continue;
+    const bool is_alone = step.groups.size() == 1;
+    const bool is_last = &step == &steps.back();
+    if (const auto queue = find_group_with(&Policy::buffers_writes); queue != step.groups.end()) {
+      if (!accept_queue(service, topology_.groups[*queue].name, path, is_alone, is_last)) continue;
       path.queue = {*queue, {}};
       path.steps.push_back(std::move(step));
-    } else if (const auto cache = is(&Policy::beside); cache != step.groups.end()) {
-      if (!may_cache(service, topology_.groups[*cache].name, path, alone, last)) continue;
+    } else if (const auto cache = find_group_with(&Policy::is_look_aside);
+               cache != step.groups.end()) {
+      if (!accept_cache(service, topology_.groups[*cache].name, path, is_alone, is_last)) continue;
       path.cache = {path.steps.size(), *cache};
     } else {
-      (path.queue ? path.queue->behind : path.steps).push_back(std::move(step));
+      (path.queue ? path.queue->downstream_steps : path.steps).push_back(std::move(step));
     }
   }
-  spread(service, std::move(path));
+  add_shard_paths(service, std::move(path));
 }
 
-void Loader::spread(TopologyService& service, TopologyPath path) {
-  const auto is_of_shards = [](const TopologyStep& step) {
-    return step.kind == TopologyStep::Kind::shards;
+void Loader::add_shard_paths(TopologyService& service, RequestPath path) {
+  const auto is_sharded = [](const RequestStep& step) {
+    return step.kind == RequestStep::Kind::shards;
   };
-  if (path.queue && std::ranges::any_of(path.queue->behind, is_of_shards)) {
-    diagnostics_.add(service.settings.place,
-                     fmt::format("service '{}' passes shards behind queue '{}'; that is not "
-                                 "supported yet",
-                                 service.name, topology_.groups[path.queue->group].name));
+  if (path.queue && std::ranges::any_of(path.queue->downstream_steps, is_sharded)) {
+    diagnostics_.add_error(service.settings.span,
+                           fmt::format("service '{}' passes shards behind queue '{}'; that is not "
+                                       "supported yet",
+                                       service.name, topology_.groups[path.queue->group].name));
   }
-  const auto at = std::ranges::find_if(path.steps, is_of_shards);
-  if (at == path.steps.end()) return service.paths.push_back(std::move(path));
-  const std::vector<std::size_t> shards = at->groups;
-  if (std::any_of(at + 1, path.steps.end(), is_of_shards)) {
-    diagnostics_.add(service.settings.place,
-                     fmt::format("service '{}' passes shards twice; shards behind shards are not "
-                                 "supported yet",
-                                 service.name));
+  const auto sharded_step = std::ranges::find_if(path.steps, is_sharded);
+  if (sharded_step == path.steps.end()) return service.paths.push_back(std::move(path));
+  const std::vector<std::size_t> shards = sharded_step->groups;
+  if (std::any_of(sharded_step + 1, path.steps.end(), is_sharded)) {
+    diagnostics_.add_error(
+        service.settings.span,
+        fmt::format("service '{}' passes shards twice; shards behind shards are not "
+                    "supported yet",
+                    service.name));
   }
   for (const std::size_t g : shards) {
     const TopologyGroup& group = topology_.groups[g];
-    TopologyPath each = path;
-    each.steps[static_cast<std::size_t>(at - path.steps.begin())] = {TopologyStep::Kind::one, {g}};
-    each.offered_per_s /= static_cast<double>(shards.size());
+    RequestPath shard_path = path;
+    shard_path.steps[static_cast<std::size_t>(sharded_step - path.steps.begin())] = {
+        RequestStep::Kind::one, {g}};
+    shard_path.offered_per_s /= static_cast<double>(shards.size());
     const std::string shard =
-        group.shard ? fmt::format("{}.{}", group.name, group.shard->number + 1) : group.name;
-    each.name = path.name.empty() ? shard : shard + "/" + path.name;
-    service.paths.push_back(std::move(each));
+        group.shard ? fmt::format("{}.{}", group.name, group.shard->index + 1) : group.name;
+    shard_path.name = path.name.empty() ? shard : shard + "/" + path.name;
+    service.paths.push_back(std::move(shard_path));
   }
 }
 
 std::vector<std::size_t> Loader::shards_of(std::size_t g) const {
   const std::optional<TopologyGroup::Shard>& shard = topology_.groups[g].shard;
   std::vector<std::size_t> groups;
-  for (std::size_t i = 0; i < (shard ? shard->of : 1); ++i) groups.push_back(g + i);
+  for (std::size_t i = 0; i < (shard ? shard->shard_count : 1); ++i) groups.push_back(g + i);
   return groups;
 }
 
 void Loader::name_shards() {
   for (TopologyGroup& group : topology_.groups) {
     if (!group.shard) continue;
-    group.name = fmt::format("{}.{}", group.shard->name, group.shard->number + 1);
-    if (!is_group(group.name)) continue;
-    diagnostics_.add(group.place, fmt::format("a group is called '{}', as this shard of '{}'",
-                                              group.name, group.shard->name));
+    group.name = fmt::format("{}.{}", group.shard->group_name, group.shard->index + 1);
+    if (!is_group_name(group.name)) continue;
+    diagnostics_.add_error(group.span, fmt::format("a group is called '{}', as this shard of '{}'",
+                                                   group.name, group.shard->group_name));
   }
 }
 
-bool Loader::reads_apart(const std::vector<TopologyStep>& steps) const {
-  return std::ranges::any_of(steps, [&](const TopologyStep& step) {
+bool Loader::splits_reads(const std::vector<RequestStep>& steps) const {
+  return std::ranges::any_of(steps, [&](const RequestStep& step) {
     return std::ranges::any_of(step.groups, [&](std::size_t g) {
       const TopologyGroup& group = topology_.groups[g];
-      return group.policy->reads_apart && !group.settings.has_refused("election") &&
-             group.policy->reads_apart(group.settings, group.members.size());
+      return group.policy->separates_reads && !group.settings.is_invalid("election") &&
+             group.policy->separates_reads(group.settings, group.members.size());
     });
   });
 }
 
-std::vector<TopologyStep> Loader::steps_of(const TopologyService& service, const Settings& s,
-                                           const std::string& key) {
-  std::vector<TopologyStep> steps;
-  std::set<std::size_t> seen;
-  std::set<std::string> taken;
-  for (const Bundle& bundle : s.bundles(key)) {
-    for (const NamedAt& name : bundle.names) taken.insert(name.name);
+std::vector<RequestStep> Loader::read_steps(const TopologyService& service, const Settings& s,
+                                            const std::string& key) {
+  std::vector<RequestStep> steps;
+  std::set<std::size_t> visited;
+  std::set<std::string> names_on_path;
+  for (const TaggedNames& bundle : s.tagged_names(key)) {
+    for (const LocatedName& name : bundle.names) names_on_path.insert(name.name);
   }
-  for (const Bundle& bundle : s.bundles(key)) {
-    TopologyStep step;
-    step.kind = bundle.word == "all"      ? TopologyStep::Kind::all
-                : bundle.word == "any"    ? TopologyStep::Kind::any
-                : bundle.word == "shards" ? TopologyStep::Kind::shards
-                                          : TopologyStep::Kind::one;
-    for (const NamedAt& name : bundle.names) {
-      const std::optional<std::size_t> group = group_called(name, taken);
+  for (const TaggedNames& bundle : s.tagged_names(key)) {
+    RequestStep step;
+    step.kind = bundle.tag == "all"      ? RequestStep::Kind::all
+                : bundle.tag == "any"    ? RequestStep::Kind::any
+                : bundle.tag == "shards" ? RequestStep::Kind::shards
+                                         : RequestStep::Kind::one;
+    for (const LocatedName& name : bundle.names) {
+      const std::optional<std::size_t> group = find_group(name, names_on_path);
       if (!group) continue;
-      if (!seen.insert(*group).second) {
-        diagnostics_.add(name.place, fmt::format("service '{}' passes group '{}' twice",
-                                                 service.name, name.name));
+      if (!visited.insert(*group).second) {
+        diagnostics_.add_error(name.span, fmt::format("service '{}' passes group '{}' twice",
+                                                      service.name, name.name));
       } else if (!topology_.groups[*group].shard) {
         step.groups.push_back(*group);
-      } else if (!bundle.word.empty()) {
-        diagnostics_.add(
-            name.place, fmt::format("'{}' has shards; expected it as a step by itself", name.name),
-            fmt::format("{} in service '{}'", hint_of_step(s, name.name, key), service.name));
+      } else if (!bundle.tag.empty()) {
+        diagnostics_.add_error(
+            name.span, fmt::format("'{}' has shards; expected it as a step by itself", name.name),
+            fmt::format("{} in service '{}'", separate_step_hint(s, name.name, key), service.name));
       } else {
         step.groups = shards_of(*group);
-        step.kind = TopologyStep::Kind::shards;
+        step.kind = RequestStep::Kind::shards;
       }
     }
     if (!step.groups.empty()) steps.push_back(std::move(step));

@@ -7,13 +7,13 @@
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/quantity.hpp"
-#include "topologies/reading/facts.hpp"
+#include "topologies/reading/group_facts.hpp"
 #include "topologies/reading/validate.hpp"
 
 namespace nines {
 namespace {
 
-bool is_price(const std::string& key) {
+bool is_price_key(const std::string& key) {
   static const std::set<std::string> prices{"buy",          "run",        "repair",
                                             "repair_cost",  "lost_write", "downtime_cost",
                                             "request_cost", "spare"};
@@ -23,48 +23,49 @@ bool is_price(const std::string& key) {
 }  // namespace
 
 Topology Loader::load() {
-  link();
+  build_topology();
   check_schedules();
-  check_budgets();
-  check_mistakes();
+  check_disruption_budgets();
+  check_human_error();
   check_repairs();
   check_layout();
-  const std::vector<GroupFacts> facts = facts_of(topology_);
+  const std::vector<GroupFacts> facts = collect_group_facts(topology_);
   validate(topology_, facts, diagnostics_);
-  return finish(diagnostics_.empty() ? facts : std::vector<GroupFacts>{});
+  return finish_topology(diagnostics_.empty() ? facts : std::vector<GroupFacts>{});
 }
 
 Topology Loader::load_unchecked() {
-  link();
-  return finish(facts_of(topology_));
+  build_topology();
+  return finish_topology(collect_group_facts(topology_));
 }
 
-Topology Loader::finish(const std::vector<GroupFacts>& facts) {
+Topology Loader::finish_topology(const std::vector<GroupFacts>& facts) {
   for (std::size_t g = 0; g < facts.size(); ++g) {
     TopologyGroup& group = topology_.groups[g];
-    if (group.policy->structure) group.structure = group.policy->structure(facts[g]);
+    if (group.policy->compute_structure)
+      group.structure = group.policy->compute_structure(facts[g]);
   }
   name_shards();
   return std::move(topology_);
 }
 
-void Loader::link() {
+void Loader::build_topology() {
   for (const char* section : {"domains", "components", "links", "streams"}) add_components(section);
   read_sections();
   add_groups();
-  place_components();
-  join_links();
-  find_needs();
-  find_members();
-  find_first_hosts();
-  find_streams();
+  assign_domains();
+  resolve_links();
+  resolve_references();
+  resolve_members();
+  assign_first_hosts();
+  resolve_streams();
   read_services();
   read_faults();
-  read_work();
+  read_maintenance();
   read_experiments();
   read_alerts();
-  find_currency();
-  drop_idle_keys(topology_);
+  resolve_currency();
+  drop_ineffective_keys(topology_);
 }
 
 void Loader::add_components(const std::string& section) {
@@ -74,69 +75,74 @@ void Loader::add_components(const std::string& section) {
     component.name = prefix + map.name.name;
     component.kind = map.kind;
     component.settings = map.settings;
-    component.place = map.name.place;
-    component.number_in_range = map.number_in_range;
-    component.forwards = component.is(Part::forwarder) || map.settings->truth("forwards");
-    const auto [known, fresh] = component_of_.emplace(component.name, topology_.components.size());
-    if (fresh) {
+    component.span = map.name.span;
+    component.index_in_range = map.index_in_range;
+    component.forwards_traffic =
+        component.has_network_role(NetworkRole::forwarder) || map.settings->boolean("forwards");
+    const auto [entry, is_new] =
+        component_by_name_.emplace(component.name, topology_.components.size());
+    if (is_new) {
       topology_.components.push_back(std::move(component));
       continue;
     }
-    const std::string noun = noun_of(component.kind);
-    const std::string theirs = noun_of(topology_.components[known->second].kind);
-    diagnostics_.add(
-        map.name.place,
-        theirs == noun ? fmt::format("two {}s are called '{}'", noun, map.name.name)
-                       : fmt::format("a {} and a {} are called '{}'", theirs, noun, map.name.name));
+    const std::string noun = noun_for_kind(component.kind);
+    const std::string other_noun = noun_for_kind(topology_.components[entry->second].kind);
+    diagnostics_.add_error(
+        map.name.span,
+        other_noun == noun
+            ? fmt::format("two {}s are called '{}'", noun, map.name.name)
+            : fmt::format("a {} and a {} are called '{}'", other_noun, noun, map.name.name));
   }
 }
 
 void Loader::read_sections() {
   topology_.title = resolved_.title;
-  topology_.doubts = resolved_.doubts;
+  topology_.input_ranges = resolved_.input_ranges;
   for (const ResolvedMap& crew : resolved_.maps("crews")) {
-    topology_.crews.push_back({crew.name.name, *crew.settings, crew.name.place});
+    topology_.crews.push_back({crew.name.name, *crew.settings, crew.name.span});
   }
   for (const ResolvedMap& map : resolved_.maps("objectives")) {
     const Settings& s = *map.settings;
-    const auto number = [&](const char* key) {
+    const auto optional_number = [&](const char* key) {
       return s.has(key) ? std::optional(s.number(key)) : std::nullopt;
     };
-    topology_.objectives = {number("availability"), number("rto"),      number("rpo"),
-                            number("rpo_time"),     number("requests"), s};
+    topology_.objectives = {optional_number("availability"), optional_number("rto"),
+                            optional_number("rpo"),          optional_number("rpo_time"),
+                            optional_number("requests"),     s};
   }
   const Parameter& lifetime =
-      *find_parameter(*find_parameter(document_record(), "costs")->record, "lifetime");
-  Costs& costs = topology_.costs;
+      *find_parameter(*find_parameter(document_schema(), "costs")->schema, "lifetime");
+  CostSettings& costs = topology_.costs;
   for (const ResolvedMap& map : resolved_.maps("costs")) costs.settings = *map.settings;
-  costs.lifetime_s = costs.settings.number_or(
+  costs.asset_lifetime_s = costs.settings.number_or(
       "lifetime", *parse_quantity(lifetime.default_text, lifetime.dimension).value);
-  costs.lost_write = costs.settings.number_or("lost_write", 0.0);
+  costs.lost_write_cost = costs.settings.number_or("lost_write", 0.0);
 }
 
-/// The currency of the first price; all others must be in it.
-void Loader::find_currency() {
-  std::string& first = topology_.costs.currency;
-  resolved_.each([&](const std::string& key, const Setting& setting) {
-    if (!is_price(key) || !std::holds_alternative<double>(setting.value)) return;
+/// Takes the currency from the first price, and reports prices in any other currency.
+void Loader::resolve_currency() {
+  std::string& first_currency = topology_.costs.currency;
+  resolved_.for_each_setting([&](const std::string& key, const Setting& setting) {
+    if (!is_price_key(key) || !std::holds_alternative<double>(setting.value)) return;
     const std::size_t begin = std::min(setting.text.find_first_not_of(' '), setting.text.size());
-    const std::size_t number = number_length(std::string_view(setting.text).substr(begin));
-    const std::size_t at = setting.text.find_first_not_of(' ', begin + number);
-    const std::string currency = setting.text.substr(std::min(at, setting.text.size()), 3);
-    if (first.empty()) first = currency;
-    if (first == currency) return;
-    diagnostics_.add(
-        setting.place,
+    const std::size_t number_size =
+        number_prefix_length(std::string_view(setting.text).substr(begin));
+    const std::size_t currency_at = setting.text.find_first_not_of(' ', begin + number_size);
+    const std::string currency = setting.text.substr(std::min(currency_at, setting.text.size()), 3);
+    if (first_currency.empty()) first_currency = currency;
+    if (first_currency == currency) return;
+    diagnostics_.add_error(
+        setting.span,
         fmt::format("'{}' is in {}, and prices before it are in {}; expected one currency", key,
-                    currency, first));
+                    currency, first_currency));
   });
 }
 
 void Loader::check_layout() {
-  for (const NamedAt& name : resolved_.placed) {
-    if (resolved_.lacks_components || component_of_.count(name.name) != 0) continue;
-    diagnostics_.add(name.place, fmt::format("no component is called '{}'", name.name),
-                     suggest(name.name, component_names()));
+  for (const LocatedName& name : resolved_.layout_names) {
+    if (resolved_.has_invalid_components || component_by_name_.count(name.name) != 0) continue;
+    diagnostics_.add_error(name.span, fmt::format("no component is called '{}'", name.name),
+                           suggestion_for(name.name, component_names()));
   }
 }
 
@@ -144,11 +150,11 @@ void Loader::add_groups() {
   for (const ResolvedMap& map : resolved_.maps("groups")) {
     TopologyGroup group;
     group.name = map.name.name;
-    group.place = map.name.place;
+    group.span = map.name.span;
     group.settings = *map.settings;
     group.policy = find_policy(group.settings.text("policy"));
-    group_of_.emplace(group.name, topology_.groups.size());
-    // Shards are called alike until all is checked, so that what is wrong with one is told once.
+    group_by_name_.emplace(group.name, topology_.groups.size());
+    // All shards share one name until validation ends, so that each error is reported once.
     const auto shards = static_cast<std::size_t>(group.settings.number_or("shards", 1.0));
     for (std::size_t i = 0; i < shards; ++i) {
       if (group.settings.has("shards")) group.shard = {i, shards, group.name, {}};

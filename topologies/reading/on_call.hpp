@@ -1,4 +1,4 @@
-// Who is called, and what for.
+// Reads and checks alerts, and finds out which crews are used.
 #pragma once
 
 #include <set>
@@ -9,12 +9,12 @@
 
 namespace nines {
 
-/// Crews that do more than repairs, each where a law names it: `by(ops 20min)`.
-std::vector<NamedAt> crews_in_laws(const Resolved& resolved);
-/// Crews that have anything to do: repairs, too.
-std::set<std::string> crews_with_work(const Resolved& resolved);
+/// Returns each mention of a crew in a distribution, such as `by(ops 20min)`.
+std::vector<LocatedName> crews_in_distributions(const ResolvedDocument& resolved);
+/// Returns the names of all crews that are assigned a repair or any other task.
+std::set<std::string> crews_in_use(const ResolvedDocument& resolved);
 
-/// Alerts that never fire, and failures of which they tell only when redundancy is lost.
-void warn_of_alerts(const Topology& topology, Diagnostics& diagnostics);
+/// Warns about alerts that never fire, and about failures that alert only once redundancy is lost.
+void warn_about_alerts(const Topology& topology, Diagnostics& diagnostics);
 
 }  // namespace nines

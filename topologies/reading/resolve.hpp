@@ -1,11 +1,11 @@
-// Resolves a document: each value checked, types merged, ranges written out.
+// Resolves a parsed YAML document: checks each value, merges types and expands ranges.
 #pragma once
 
 #include "topologies/document/topology.hpp"
 
 namespace nines {
 
-/// What is wrong goes to `diagnostics`, and is left out.
-Resolved resolve(const Node& root, Diagnostics& diagnostics, NamedFiles& files);
+/// Returns the resolved document. Invalid values are reported to `diagnostics` and omitted.
+ResolvedDocument resolve(const YamlValue& root, Diagnostics& diagnostics, DataFiles& files);
 
 }  // namespace nines

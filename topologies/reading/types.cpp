@@ -5,221 +5,227 @@
 #include <fmt/format.h>
 
 #include "models/catalogue/catalogue.hpp"
-#include "models/mechanisms/failing.hpp"
+#include "models/mechanisms/failure_modes.hpp"
 #include "topologies/document/document.hpp"
 
 namespace nines {
 namespace {
 
-/// The record of one kind, with the keys that all components have.
-const Record& record_of_kind(const Kind& kind) {
-  static const std::map<std::string, Record> records = [] {
-    std::map<std::string, Record> made;
-    for (const Kind& each : all_kinds()) {
-      Record record = each.record;
-      if (section_of(each) == "components") {
-        record.parameters.push_back(*find_parameter(component_record(), "kind"));
+/// Returns the schema of `kind`, extended by the keys that all components have.
+const MapSchema& schema_for_kind(const ComponentKind& kind) {
+  static const std::map<std::string, MapSchema> schemas = [] {
+    std::map<std::string, MapSchema> result;
+    for (const ComponentKind& other_kind : all_kinds()) {
+      MapSchema schema = other_kind.schema;
+      if (section_for_kind(other_kind) == "components") {
+        schema.parameters.push_back(*find_parameter(component_schema(), "kind"));
       }
       for (const char* key : {"type", "part"}) {
-        record.parameters.push_back(*find_parameter(component_record(), key));
+        schema.parameters.push_back(*find_parameter(component_schema(), key));
       }
-      made.emplace(each.record.name, std::move(record));
+      result.emplace(other_kind.schema.name, std::move(schema));
     }
-    return made;
+    return result;
   }();
-  return records.at(kind.record.name);
+  return schemas.at(kind.schema.name);
 }
 
-bool is_none(const Node& node) {
-  return node.kind == Node::Kind::scalar && !node.quoted && node.text == "none";
+bool is_none_keyword(const YamlValue& node) {
+  return node.kind == YamlValue::Kind::scalar && !node.is_quoted && node.text == "none";
 }
 
-void erase_key(Node& map, const std::string& key) {
+void erase_key(YamlValue& map, const std::string& key) {
   std::erase_if(map.entries, [&](const auto& entry) { return entry.key.text == key; });
 }
 
-/// Keys that the language has, or names that people give, as those of failure modes.
-enum class Keys : unsigned char { of_the_language, of_people };
+/// Whether the keys of a map belong to the language or are user-defined, like failure mode names.
+enum class KeyOrigin : unsigned char { built_in, user_defined };
 
-/// `base` with all that `over` says laid over it, map by map. `none` removes, `null` says nothing;
-/// one of several keys that exclude one another (mttf, afr, …) replaces the others.
-Node merged(const Node& base, const Node& over, Keys keys = Keys::of_the_language) {
-  if (over.kind != Node::Kind::map || base.kind != Node::Kind::map) return over;
-  Node result = base;
-  result.place = over.place;
-  for (const auto& [key, value] : over.entries) {
-    if (is_written_null(value) && keys == Keys::of_the_language) continue;
-    for (const auto& set : failure_mode_record()->exactly_one_of) {
-      if (std::ranges::find(set, key.text) == set.end()) continue;
-      for (const std::string& other : set) {
+/// Merges `overrides` into `base` recursively. `null` keeps the base value, `none` is left for
+/// `drop_none_values`, and one of several exclusive keys (`mttf`, `afr`, …) replaces the others.
+YamlValue deep_merge(const YamlValue& base, const YamlValue& overrides,
+                     KeyOrigin origin = KeyOrigin::built_in) {
+  if (overrides.kind != YamlValue::Kind::map || base.kind != YamlValue::Kind::map) return overrides;
+  YamlValue result = base;
+  result.span = overrides.span;
+  for (const auto& [key, value] : overrides.entries) {
+    if (is_explicit_null(value) && origin == KeyOrigin::built_in) continue;
+    for (const auto& exclusive_keys : failure_mode_schema()->exactly_one_of) {
+      if (std::ranges::find(exclusive_keys, key.text) == exclusive_keys.end()) continue;
+      for (const std::string& other : exclusive_keys) {
         if (other != key.text) erase_key(result, other);
       }
     }
-    const auto at = std::ranges::find_if(result.entries, [&name = key.text](const MapEntry& entry) {
+    const auto it = std::ranges::find_if(result.entries, [&name = key.text](const MapEntry& entry) {
       return entry.key.text == name;
     });
-    if (at == result.entries.end()) {
+    if (it == result.entries.end()) {
       result.entries.push_back({key, value});
     } else {
-      Node combined = merged(at->value, value,
-                             key.text == "failures" ? Keys::of_people : Keys::of_the_language);
-      *at = {key, std::move(combined)};
+      YamlValue combined = deep_merge(
+          it->value, value, key.text == "failures" ? KeyOrigin::user_defined : KeyOrigin::built_in);
+      *it = {key, std::move(combined)};
     }
   }
   return result;
 }
 
-bool has_none(const Node& node) {
+bool contains_none(const YamlValue& node) {
   return std::ranges::any_of(node.entries, [](const auto& entry) {
-    return is_none(entry.value) || has_none(entry.value);
+    return is_none_keyword(entry.value) || contains_none(entry.value);
   });
 }
 
-/// Takes out what `none` removes, at every depth.
-void drop_none(Node& node) {
-  std::erase_if(node.entries, [](const auto& entry) { return is_none(entry.value); });
-  for (auto& [key, value] : node.entries) drop_none(value);
+/// Removes every key whose value is `none`, at any depth.
+void drop_none_values(YamlValue& node) {
+  std::erase_if(node.entries, [](const auto& entry) { return is_none_keyword(entry.value); });
+  for (auto& [key, value] : node.entries) drop_none_values(value);
 }
 
-/// A round figure. The availability is the same with any other; the number of outages is not.
-constexpr const char* kRepairBesideAvailability = "1h";
+/// MTTR of a mode that gives only `availability`. Arbitrary: it affects only the outage count.
+constexpr const char* kDefaultMttr = "1h";
 
-/// A mode that states an availability and no time to repair.
-bool lacks_repair(const MapEntry& mode) {
+/// True if the failure mode has an `availability` but no repair time.
+bool needs_default_mttr(const MapEntry& mode) {
   const auto has = [&](const std::string& key) { return mode.value.find(key) != nullptr; };
   return has("availability") &&
-         std::ranges::none_of(failure_mode_record()->exactly_one_of.back(), has);
+         std::ranges::none_of(failure_mode_schema()->exactly_one_of.back(), has);
 }
 
-bool lacks_repairs(const Node& component) {
-  const Node* const failures = component.find("failures");
-  return failures != nullptr && std::ranges::any_of(failures->entries, lacks_repair);
+bool any_needs_default_mttr(const YamlValue& component) {
+  const YamlValue* const failures = component.find("failures");
+  return failures != nullptr && std::ranges::any_of(failures->entries, needs_default_mttr);
 }
 
-void add_usual_repairs(Node& component) {
+void add_default_mttr(YamlValue& component) {
   for (auto& [key, failures] : component.entries) {
     for (MapEntry& mode : failures.entries) {
-      if (key.text != "failures" || !lacks_repair(mode)) continue;
-      const Place place = mode.key.place;
-      mode.value.entries.push_back({{Node::Kind::scalar, "mttr", false, place},
-                                    {Node::Kind::scalar, kRepairBesideAvailability, false, place}});
+      if (key.text != "failures" || !needs_default_mttr(mode)) continue;
+      const SourceSpan place = mode.key.span;
+      mode.value.entries.push_back({{YamlValue::Kind::scalar, "mttr", false, place},
+                                    {YamlValue::Kind::scalar, kDefaultMttr, false, place}});
     }
   }
 }
 
-Node with_inherited(const Node& type, const Node& types, int deep) {
-  constexpr int kMostSteps = 100;  // they may lead in a circle
-  const Node* const like = type.find("like");
-  const Node* const other = like == nullptr ? nullptr : types.find(like->text);
-  if (other == nullptr || deep == kMostSteps) return type;
-  return laid_over(with_inherited(*other, types, deep + 1), type);
+YamlValue merge_ancestors(const YamlValue& type, const YamlValue& types, int depth) {
+  constexpr int kMaxDepth = 100;  // `like` may form a cycle
+  const YamlValue* const like = type.find("like");
+  const YamlValue* const parent = like == nullptr ? nullptr : types.find(like->text);
+  if (parent == nullptr || depth == kMaxDepth) return type;
+  return extend_type(merge_ancestors(*parent, types, depth + 1), type);
 }
 
 }  // namespace
 
-Node laid_over(const Node& other, const Node& type) {
-  Node own = type;
-  erase_key(own, "like");
-  return merged(other, own);
+YamlValue extend_type(const YamlValue& base, const YamlValue& type) {
+  YamlValue overrides = type;
+  erase_key(overrides, "like");
+  return deep_merge(base, overrides);
 }
 
-Node whole_type(const Node& type, const Node& types) {
-  Node whole = with_inherited(type, types, 0);
-  drop_none(whole);
-  return whole;
+YamlValue flatten_type(const YamlValue& type, const YamlValue& types) {
+  YamlValue flattened = merge_ancestors(type, types, 0);
+  drop_none_values(flattened);
+  return flattened;
 }
 
-Types::Types(const Node* types, Checker& checker, Diagnostics& diagnostics)
+TypeResolver::TypeResolver(const YamlValue* types, SchemaChecker& checker, Diagnostics& diagnostics)
     : checker_(checker), diagnostics_(diagnostics) {
   if (types == nullptr) return;
   for (const MapEntry& type : types->entries) {
     const auto& [key, value] = type;
-    checker_.name(key);
+    checker_.check_name(key);
     types_.emplace(key.text, &type);
-    if (const Node* kind = value.find("kind")) {
-      diagnostics_.add(
-          kind->place, fmt::format("type '{}' has a 'kind'", key.text),
+    if (const YamlValue* kind = value.find("kind")) {
+      diagnostics_.add_error(
+          kind->span, fmt::format("type '{}' has a 'kind'", key.text),
           fmt::format("the kind belongs to the component: write web-1: {{kind: {}, type: {}}}",
-                      kind->kind == Node::Kind::scalar ? kind->text : "node", key.text));
+                      kind->kind == YamlValue::Kind::scalar ? kind->text : "node", key.text));
     }
   }
 }
 
-Node Types::resolved_type(const NamedAt& type, std::vector<std::string> chain) {
-  Node empty;
-  empty.kind = Node::Kind::map;
+YamlValue TypeResolver::resolve_type(const LocatedName& type, std::vector<std::string> chain) {
+  YamlValue empty;
+  empty.kind = YamlValue::Kind::map;
   const auto it = types_.find(type.name);
   if (it == types_.end()) {
     std::vector<std::string> names;
     for (const auto& [name, entry] : types_) names.push_back(name);
-    diagnostics_.add(type.place, fmt::format("no type is called '{}'", type.name),
-                     suggest(type.name, names));
+    diagnostics_.add_error(type.span, fmt::format("no type is called '{}'", type.name),
+                           suggestion_for(type.name, names));
     return empty;
   }
   if (std::ranges::find(chain, type.name) != chain.end()) {
-    std::string circle;
-    for (const std::string& name : chain) circle += name + " → ";
-    diagnostics_.add(type.place,
-                     fmt::format("types extend one another in a circle: {}{}", circle, type.name));
+    std::string cycle;
+    for (const std::string& name : chain) cycle += name + " → ";
+    diagnostics_.add_error(
+        type.span, fmt::format("types extend one another in a circle: {}{}", cycle, type.name));
     return empty;
   }
   used_types_.insert(type.name);
   chain.push_back(type.name);
-  const Node& own = it->second->value;
-  const Node* like = own.find("like");
-  if (like == nullptr || like->kind != Node::Kind::scalar) return own;
-  Node base = resolved_type({like->text, like->place}, chain);
-  Node result = merged(base, own);
+  const YamlValue& definition = it->second->value;
+  const YamlValue* like = definition.find("like");
+  if (like == nullptr || like->kind != YamlValue::Kind::scalar) return definition;
+  YamlValue base = resolve_type({like->text, like->span}, chain);
+  YamlValue result = deep_merge(base, definition);
   erase_key(result, "like");
   return result;
 }
 
-Node Types::with_part(const Node& map) {
-  const Node* const name = map.find("part");
-  if (name == nullptr || name->kind != Node::Kind::scalar || is_none(*name)) return map;
-  if (const CataloguePart* const part = find_part(name->text)) {
-    parts_.emplace(part, name->place);
-    return merged(part->keys, map);
+YamlValue TypeResolver::merge_catalogue_part(const YamlValue& map) {
+  const YamlValue* const name = map.find("part");
+  if (name == nullptr || name->kind != YamlValue::Kind::scalar || is_none_keyword(*name))
+    return map;
+  if (const CatalogueEntry* const part = find_catalogue_entry(name->text)) {
+    used_parts_.emplace(part, name->span);
+    return deep_merge(part->definition, map);
   }
   std::vector<std::string> names;
-  for (const CataloguePart& part : catalogue_parts()) names.push_back(part.name);
-  diagnostics_.add(name->place, fmt::format("the catalogue has no part '{}'", name->text),
-                   suggest(name->text, names));
+  for (const CatalogueEntry& part : catalogue_entries()) names.push_back(part.name);
+  diagnostics_.add_error(name->span, fmt::format("the catalogue has no part '{}'", name->text),
+                         suggestion_for(name->text, names));
   return map;
 }
 
-ResolvedMap Types::component(const Node& key, const Node& value, const Kind* kind) {
-  const Node* const type = value.find("type");
-  const bool typed = type != nullptr && type->kind == Node::Kind::scalar;
-  const bool as_written =
-      !typed && !has_none(value) && value.find("part") == nullptr && !lacks_repairs(value);
-  Node changed;
-  if (!as_written) {
-    changed = typed ? merged(resolved_type({type->text, type->place}, {}), value) : value;
-    if (typed) erase_key(changed, "like");
-    changed = with_part(changed);
-    drop_none(changed);
-    add_usual_repairs(changed);
+ResolvedMap TypeResolver::resolve_component(const YamlValue& key, const YamlValue& value,
+                                            const ComponentKind* kind) {
+  const YamlValue* const type = value.find("type");
+  const bool has_type = type != nullptr && type->kind == YamlValue::Kind::scalar;
+  const bool is_plain = !has_type && !contains_none(value) && value.find("part") == nullptr &&
+                        !any_needs_default_mttr(value);
+  YamlValue expanded;
+  if (!is_plain) {
+    expanded = has_type ? deep_merge(resolve_type({type->text, type->span}, {}), value) : value;
+    if (has_type) erase_key(expanded, "like");
+    expanded = merge_catalogue_part(expanded);
+    drop_none_values(expanded);
+    add_default_mttr(expanded);
   }
-  const Node& node = as_written ? value : changed;
-  std::string what = fmt::format("{} '{}'", noun_of(kind), key.text);
-  if (const Node* const word = node.find("kind"); kind == nullptr && word != nullptr) {
-    kind = find_kind(word->text);
-    what = "a " + (kind != nullptr ? kind->record.name : "component");
+  const YamlValue& node = is_plain ? value : expanded;
+  std::string description = fmt::format("{} '{}'", noun_for_kind(kind), key.text);
+  if (const YamlValue* const kind_name = node.find("kind");
+      kind == nullptr && kind_name != nullptr) {
+    kind = find_kind(kind_name->text);
+    description = "a " + (kind != nullptr ? kind->schema.name : "component");
   }
-  // Without a kind it is checked as any component, so that the message comes with the others.
-  const Record& record = kind != nullptr ? record_of_kind(*kind) : component_record();
-  return {
-      {key.text, key.place}, std::make_shared<Settings>(checker_.record(node, record, what)), kind};
+  // Without a valid kind, use the generic schema, so that all errors are reported together.
+  const MapSchema& schema = kind != nullptr ? schema_for_kind(*kind) : component_schema();
+  return {{key.text, key.span},
+          std::make_shared<Settings>(checker_.check_map(node, schema, description)),
+          kind};
 }
 
-void Types::check_unused() {
+void TypeResolver::check_unused() {
   for (const auto& [name, type] : types_) {
     if (used_types_.count(name) != 0) continue;
-    Node resolved = with_part(resolved_type({name, type->key.place}, {}));
-    drop_none(resolved);
-    add_usual_repairs(resolved);
-    if (resolved.kind == Node::Kind::map) checker_.record(resolved, type_record(), "a type");
+    YamlValue resolved = merge_catalogue_part(resolve_type({name, type->key.span}, {}));
+    drop_none_values(resolved);
+    add_default_mttr(resolved);
+    if (resolved.kind == YamlValue::Kind::map)
+      checker_.check_map(resolved, type_schema(), "a type");
   }
 }
 

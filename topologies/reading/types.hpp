@@ -1,4 +1,4 @@
-// Components and the types that they are of.
+// Merges user-defined types and catalogue entries into the components that use them.
 #pragma once
 
 #include <map>
@@ -9,36 +9,37 @@
 
 namespace nines {
 
-class Types {
+class TypeResolver {
  public:
-  /// `types`: that section; null: there is none.
-  Types(const Node* types, Checker& checker, Diagnostics& diagnostics);
+  /// `types` is the `types` section of the document, or null if there is none.
+  TypeResolver(const YamlValue* types, SchemaChecker& checker, Diagnostics& diagnostics);
 
-  /// A component with all that its type says. `kind`: of its section; null: it says so itself.
-  ResolvedMap component(const Node& key, const Node& value, const Kind* kind);
-  /// A type that nothing uses must be well-formed too.
+  /// Returns a component merged with its type. `kind` is null if its own `kind` key decides.
+  ResolvedMap resolve_component(const YamlValue& key, const YamlValue& value,
+                                const ComponentKind* kind);
+  /// Validates the types that no component uses.
   void check_unused();
-  /// The parts of the catalogue that were met, each where it is named first.
-  const std::map<const CataloguePart*, Place>& parts() const { return parts_; }
+  /// Returns the catalogue entries used so far, each with the location of its first mention.
+  const std::map<const CatalogueEntry*, SourceSpan>& used_parts() const { return used_parts_; }
 
  private:
-  /// The type with all that it is like; an empty map if anything is wrong with the chain.
-  Node resolved_type(const NamedAt& type, std::vector<std::string> chain);
-  /// The map laid over the part that it names, if any.
-  Node with_part(const Node& map);
+  /// Returns `type` merged with its `like` ancestors. An unknown or cyclic type counts as empty.
+  YamlValue resolve_type(const LocatedName& type, std::vector<std::string> chain);
+  /// Returns `map` merged over the catalogue entry that its `part` key names, if any.
+  YamlValue merge_catalogue_part(const YamlValue& map);
 
-  Checker& checker_;
+  SchemaChecker& checker_;
   Diagnostics& diagnostics_;
   std::map<std::string, const MapEntry*> types_;
   std::set<std::string> used_types_;
-  std::map<const CataloguePart*, Place> parts_;
+  std::map<const CatalogueEntry*, SourceSpan> used_parts_;
 };
 
-/// A type that is like another one, with all that this says.
-Node laid_over(const Node& other, const Node& type);
+/// Returns `type`, without its `like` key, merged over `base`.
+YamlValue extend_type(const YamlValue& base, const YamlValue& type);
 
-/// A type with all that it has by these types, and without what `none` removes. Where one of them
-/// is missing, `like` is left.
-Node whole_type(const Node& type, const Node& types);
+/// Returns `type` merged with its `like` ancestors in `types`, without the keys set to `none`. If
+/// an ancestor is missing, its `like` key remains.
+YamlValue flatten_type(const YamlValue& type, const YamlValue& types);
 
 }  // namespace nines

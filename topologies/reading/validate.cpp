@@ -18,78 +18,83 @@
 namespace nines {
 namespace {
 
-/// As a message names it: domain 'rack-a', link 'trunk'.
-std::string spoken(const TopologyComponent& component) {
-  return fmt::format("{} '{}'", component.kind->record.name, component.own_name());
+/// Returns the kind and name of `component` for messages: "domain 'rack-a'", "link 'trunk'".
+std::string display_name(const TopologyComponent& component) {
+  return fmt::format("{} '{}'", component.kind->schema.name, component.short_name());
 }
 
-bool has_mode(const TopologyComponent& component, const std::string& name) {
-  return std::ranges::any_of(component.failures(),
-                             [&](const Entry& mode) { return mode.name.name == name; });
+bool has_failure_mode(const TopologyComponent& component, const std::string& name) {
+  return std::ranges::any_of(component.failure_modes(),
+                             [&](const TableEntry& mode) { return mode.name.name == name; });
 }
 
-void check_mode(const TopologyComponent& component, const Settings& m, Diagnostics& diagnostics) {
-  if (!component.settings->says("capacity")) {
-    const bool may_have = find_parameter(component.kind->record, "capacity") != nullptr;
-    diagnostics.no_effect(
-        m, "degraded",
-        may_have ? fmt::format("'{}' has no 'capacity'", component.name)
-                 : fmt::format("a {} has no capacity", component.kind->record.name),
-        may_have ? fmt::format("write capacity: 150/s in component '{}'", component.name) : "");
+void check_failure_mode(const TopologyComponent& component, const Settings& mode,
+                        Diagnostics& diagnostics) {
+  if (!component.settings->has_or_invalid("capacity")) {
+    const bool supports_capacity = find_parameter(component.kind->schema, "capacity") != nullptr;
+    diagnostics.add_no_effect(
+        mode, "degraded",
+        supports_capacity ? fmt::format("'{}' has no 'capacity'", component.name)
+                          : fmt::format("a {} has no capacity", component.kind->schema.name),
+        supports_capacity ? fmt::format("write capacity: 150/s in component '{}'", component.name)
+                          : "");
   }
-  if (m.has("degraded") && m.given("effect")) {
-    diagnostics.add(m.at("effect").key_place,
-                    "a mode has 'effect' and 'degraded'; expected one of them");
+  if (mode.has("degraded") && mode.is_explicit("effect")) {
+    diagnostics.add_error(mode.at("effect").key_span,
+                          "a mode has 'effect' and 'degraded'; expected one of them");
   }
-  if (m.truth("destroys_data") && m.has("degraded")) {
-    diagnostics.add(m.at("destroys_data").key_place,
-                    "a mode has 'destroys_data' and 'degraded'; expected one of them");
+  if (mode.boolean("destroys_data") && mode.has("degraded")) {
+    diagnostics.add_error(mode.at("destroys_data").key_span,
+                          "a mode has 'destroys_data' and 'degraded'; expected one of them");
   }
-  if (!m.has("strike")) return;
-  if (!component.is(Part::domain)) {
-    diagnostics.add(m.at("strike").key_place,
-                    fmt::format("'strike' belongs to a failure domain; '{}' is a {}",
-                                component.name, component.kind->record.name));
+  if (!mode.has("strike")) return;
+  if (!component.has_network_role(NetworkRole::domain)) {
+    diagnostics.add_error(mode.at("strike").key_span,
+                          fmt::format("'strike' belongs to a failure domain; '{}' is a {}",
+                                      component.name, component.kind->schema.name));
   }
   for (const char* key : {"effect", "repair", "degraded", "destroys_data", "availability"}) {
-    diagnostics.no_effect(m, key, "a strike is over at once; those whom it strikes are repaired");
+    diagnostics.add_no_effect(mode, key,
+                              "a strike is over at once; those whom it strikes are repaired");
   }
 }
 
 void check_keys_have_an_effect(const Topology& topology, const TopologyComponent& component,
-                               const std::set<std::size_t>& stopped, Diagnostics& diagnostics) {
+                               const std::set<std::size_t>& forced_to_fail,
+                               Diagnostics& diagnostics) {
   const Settings& s = *component.settings;
   const auto index = static_cast<std::size_t>(&component - topology.components.data());
-  if (component.failures().empty() && !stopped.contains(index)) {
-    const std::string why = fmt::format("'{}' cannot fail", component.name);
-    diagnostics.no_effect(s, "age", why);
-    if (!has_power(topology, component)) diagnostics.no_effect(s, "restart", why);
-    if (s.has("cost")) diagnostics.no_effect(s.record("cost"), "repair", why);
+  if (component.failure_modes().empty() && !forced_to_fail.contains(index)) {
+    const std::string reason = fmt::format("'{}' cannot fail", component.name);
+    diagnostics.add_no_effect(s, "age", reason);
+    if (!has_power_source(topology, component)) diagnostics.add_no_effect(s, "restart", reason);
+    if (s.has("cost")) diagnostics.add_no_effect(s.map("cost"), "repair", reason);
   }
-  if (s.has("cost") && !s.record("cost").says("buy")) {
-    diagnostics.no_effect(s.record("cost"), "owned", "there is no 'buy' beside it");
+  if (s.has("cost") && !s.map("cost").has_or_invalid("buy")) {
+    diagnostics.add_no_effect(s.map("cost"), "owned", "there is no 'buy' beside it");
   }
-  if (s.given("maxconn") && !s.says("capacity")) {
-    diagnostics.no_effect(s, "maxconn", fmt::format("'{}' has no 'capacity'", component.name),
-                          "write capacity: 150/s beside it");
+  if (s.is_explicit("maxconn") && !s.has_or_invalid("capacity")) {
+    diagnostics.add_no_effect(s, "maxconn", fmt::format("'{}' has no 'capacity'", component.name),
+                              "write capacity: 150/s beside it");
   }
-  for (const Entry& mode : component.failures()) check_mode(component, mode.settings, diagnostics);
+  for (const TableEntry& mode : component.failure_modes())
+    check_failure_mode(component, mode.settings, diagnostics);
 }
 
-/// Failure modes that destroy data which nobody stores.
-void check_data(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<std::size_t> storing;
+/// Reports `destroys_data` on components that are in no group that stores data.
+void check_destroys_data(const Topology& topology, Diagnostics& diagnostics) {
+  std::set<std::size_t> data_holders;
   for (const TopologyGroup& group : topology.groups) {
     if (!group.policy->stores_data) continue;
-    for (const std::size_t c : group.components()) storing.insert(c);
+    for (const std::size_t c : group.component_members()) data_holders.insert(c);
   }
-  std::set<std::uint32_t> told;  // one message for all that one key stands for
+  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    if (storing.contains(c)) continue;
-    for (const Entry& mode : topology.components[c].failures()) {
-      if (!mode.settings.truth("destroys_data")) continue;
-      if (!told.insert(mode.settings.at("destroys_data").place.begin).second) continue;
-      diagnostics.no_effect(
+    if (data_holders.contains(c)) continue;
+    for (const TableEntry& mode : topology.components[c].failure_modes()) {
+      if (!mode.settings.boolean("destroys_data")) continue;
+      if (!reported.insert(mode.settings.at("destroys_data").span.begin).second) continue;
+      diagnostics.add_no_effect(
           mode.settings, "destroys_data",
           fmt::format("'{}' is in no group that copies data (raid, primary_replica, quorum, queue)",
                       topology.components[c].name));
@@ -99,195 +104,199 @@ void check_data(const Topology& topology, Diagnostics& diagnostics) {
 
 void check_domains(const Topology& topology, Diagnostics& diagnostics) {
   const auto members = topology.members_by_domain();
-  const std::set<Ref> needed = topology.needed();
+  const std::set<EntityRef> dependencies = topology.dependency_targets();
   for (std::size_t d = 0; d < topology.components.size(); ++d) {
     const TopologyComponent& domain = topology.components[d];
-    if (!domain.is(Part::domain)) continue;
+    if (!domain.has_network_role(NetworkRole::domain)) continue;
     const auto inside = members.find(d);
-    if (inside == members.end() && !needed.contains({false, d})) {
-      const TopologyComponent* const node = first_node(topology);
-      diagnostics.unused(
-          domain.place, fmt::format("{} has no members, and nothing needs it", spoken(domain)),
+    if (inside == members.end() && !dependencies.contains({false, d})) {
+      const TopologyComponent* const node = first_end_point(topology);
+      diagnostics.add_unused_entry(
+          domain.span, fmt::format("{} has no members, and nothing needs it", display_name(domain)),
           node == nullptr
               ? ""
-              : fmt::format("write domain: {} in component '{}'", domain.own_name(), node->name));
+              : fmt::format("write domain: {} in component '{}'", domain.short_name(), node->name));
       continue;
     }
-    for (const Entry& mode : domain.failures()) {
+    for (const TableEntry& mode : domain.failure_modes()) {
       if (!mode.settings.has("strike")) continue;
-      const Setting& struck = mode.settings.record("strike").at("mode");
-      const std::string& name = std::get<std::string>(struck.value);
-      const bool anyone =
+      const Setting& struck_mode = mode.settings.map("strike").at("mode");
+      const std::string& name = std::get<std::string>(struck_mode.value);
+      const bool any_has_mode =
           inside != members.end() && std::ranges::any_of(inside->second, [&](std::size_t c) {
-            return has_mode(topology.components[c], name);
+            return has_failure_mode(topology.components[c], name);
           });
-      if (!anyone) {
-        diagnostics.add(struck.place, fmt::format("no member of {} has a failure mode '{}'",
-                                                  spoken(domain), name));
+      if (!any_has_mode) {
+        diagnostics.add_error(
+            struck_mode.span,
+            fmt::format("no member of {} has a failure mode '{}'", display_name(domain), name));
       }
     }
   }
 }
 
-/// Domains in one another, groups in one another and needs: in a circle, or deeper than anyone
-/// means.
-class Circles {
+/// Detects cycles and excessive depth among domains, hosts, nested groups and dependencies.
+class CycleChecker {
  public:
-  Circles(const Topology& topology, Diagnostics& diagnostics)
+  CycleChecker(const Topology& topology, Diagnostics& diagnostics)
       : topology_(topology), diagnostics_(diagnostics) {}
 
-  bool none() {
-    for (std::size_t c = 0; c < topology_.components.size() && !found_; ++c) visit({false, c});
-    for (std::size_t g = 0; g < topology_.groups.size() && !found_; ++g) visit({true, g});
-    return !found_;
+  bool is_acyclic() {
+    for (std::size_t c = 0; c < topology_.components.size() && !has_error_; ++c) visit({false, c});
+    for (std::size_t g = 0; g < topology_.groups.size() && !has_error_; ++g) visit({true, g});
+    return !has_error_;
   }
 
  private:
-  void tell(Ref ref, std::string message) {
-    const Place place =
-        ref.group ? topology_.groups[ref.index].place : topology_.components[ref.index].place;
-    diagnostics_.add(place, std::move(message));
-    found_ = true;
+  void report(EntityRef ref, std::string message) {
+    const SourceSpan place =
+        ref.is_group ? topology_.groups[ref.index].span : topology_.components[ref.index].span;
+    diagnostics_.add_error(place, std::move(message));
+    has_error_ = true;
   }
 
-  void visit(Ref ref) {
+  void visit(EntityRef ref) {
     const std::string& name = topology_.name_of(ref);
-    std::string circle;
-    for (auto at = std::ranges::find(path_, ref); at != path_.end(); ++at)
-      circle += topology_.name_of(*at) + " → ";
-    if (!circle.empty())
-      return tell(ref, "a circle: " + circle + name + "; each is in, or needs, the next");
-    if (!done_.insert(ref).second) return;
-    if (path_.size() == kDeepestNeed) {
-      return tell(
+    std::string cycle;
+    for (auto it = std::ranges::find(stack_, ref); it != stack_.end(); ++it)
+      cycle += topology_.name_of(*it) + " → ";
+    if (!cycle.empty())
+      return report(ref, "a circle: " + cycle + name + "; each is in, or needs, the next");
+    if (!visited_.insert(ref).second) return;
+    if (stack_.size() == kMaxDepth) {
+      return report(
           ref,
           fmt::format("'{}' is nested in others, or needed by others, more than {} levels deep",
-                      name, kDeepestNeed));
+                      name, kMaxDepth));
     }
-    path_.push_back(ref);
-    const auto visit_all = [&](const std::vector<Clause>& clauses) {
-      for (const Clause& clause : clauses) {
-        for (const Ref other : clause) visit(other);
+    stack_.push_back(ref);
+    const auto visit_all = [&](const std::vector<AnyOfDependency>& clauses) {
+      for (const AnyOfDependency& clause : clauses) {
+        for (const EntityRef other : clause) visit(other);
       }
     };
-    if (ref.group) {
-      for (const Ref member : topology_.groups[ref.index].members) visit(member);
-      visit_all(topology_.groups[ref.index].needs);
+    if (ref.is_group) {
+      for (const EntityRef member : topology_.groups[ref.index].members) visit(member);
+      visit_all(topology_.groups[ref.index].dependencies);
     } else {
       for (const std::size_t d : topology_.components[ref.index].domains) visit({false, d});
       for (const std::size_t h : topology_.components[ref.index].hosts) visit({false, h});
-      visit_all(topology_.components[ref.index].needs);
+      visit_all(topology_.components[ref.index].dependencies);
     }
-    path_.pop_back();
+    stack_.pop_back();
   }
 
-  static constexpr std::size_t kDeepestNeed = 100;
+  static constexpr std::size_t kMaxDepth = 100;
 
   const Topology& topology_;
   Diagnostics& diagnostics_;
-  std::vector<Ref> path_;
-  std::set<Ref> done_;
-  bool found_ = false;
+  std::vector<EntityRef> stack_;
+  std::set<EntityRef> visited_;
+  bool has_error_ = false;
 };
 
-/// Storage that nothing needs: the very mistake that nobody sees on a drawing.
+/// Reports storage that nothing depends on, a mistake that is easy to miss in a diagram.
 void check_storage(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<Ref> used = topology.needed();
-  std::set<Ref> serving;
+  std::set<EntityRef> used = topology.dependency_targets();
+  std::set<EntityRef> group_members;
   for (const TopologyComponent& component : topology.components) {
-    for (const auto& [mode, start] : component.repair_starts)
-      used.insert(start.needs.begin(), start.needs.end());
+    for (const auto& [mode, start] : component.repair_conditions)
+      used.insert(start.prerequisites.begin(), start.prerequisites.end());
   }
   for (const TopologyAlert& alert : topology.alerts)
-    used.insert(alert.needs.begin(), alert.needs.end());
+    used.insert(alert.dependencies.begin(), alert.dependencies.end());
   for (const TopologyGroup& group : topology.groups) {
     if (group.witness) used.insert({false, *group.witness});
     if (group.backed_up_by) used.insert(*group.backed_up_by);
-    serving.insert(group.members.begin(), group.members.end());
+    group_members.insert(group.members.begin(), group.members.end());
   }
-  std::set<std::uint32_t> told;  // one message for all that one key stands for
+  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    if (!component.is(Part::storage)) continue;
-    if (!serving.contains({false, c}) && component.settings->has("capacity") &&
-        told.insert(component.place.begin).second) {
-      diagnostics.no_effect(
+    if (!component.has_network_role(NetworkRole::storage)) continue;
+    if (!group_members.contains({false, c}) && component.settings->has("capacity") &&
+        reported.insert(component.span.begin).second) {
+      diagnostics.add_no_effect(
           *component.settings, "capacity",
-          fmt::format("no request passes {}; it is in no group", spoken(component)));
+          fmt::format("no request passes {}; it is in no group", display_name(component)));
     }
-    if (used.contains({false, c}) || serving.contains({false, c})) continue;
-    if (!told.insert(component.place.begin).second) continue;
-    const TopologyComponent* const node = first_node(topology);
-    diagnostics.unused(component.place, fmt::format("nothing needs {}", spoken(component)),
-                       node == nullptr ? ""
-                                       : fmt::format("write needs: {} in component '{}'",
-                                                     component.name, node->name));
+    if (used.contains({false, c}) || group_members.contains({false, c})) continue;
+    if (!reported.insert(component.span.begin).second) continue;
+    const TopologyComponent* const node = first_end_point(topology);
+    diagnostics.add_unused_entry(
+        component.span, fmt::format("nothing needs {}", display_name(component)),
+        node == nullptr
+            ? ""
+            : fmt::format("write needs: {} in component '{}'", component.name, node->name));
   }
 }
 
-/// The first component that a group counts twice, once through a group in it; none if there is
-/// none. `seen`: gets the components before it.
-std::optional<std::size_t> counted_twice(const Topology& topology, Ref ref,
-                                         std::set<std::size_t>& seen) {
-  if (!ref.group) return seen.insert(ref.index).second ? std::nullopt : std::optional(ref.index);
-  for (const Ref member : topology.groups[ref.index].members) {
-    if (const auto twice = counted_twice(topology, member, seen)) return twice;
+/// Returns the first component that occurs twice under `ref`, including nested groups, or nullopt.
+/// Adds the components visited before it to `leaves`.
+std::optional<std::size_t> find_duplicate_member(const Topology& topology, EntityRef ref,
+                                                 std::set<std::size_t>& leaves) {
+  if (!ref.is_group)
+    return leaves.insert(ref.index).second ? std::nullopt : std::optional(ref.index);
+  for (const EntityRef member : topology.groups[ref.index].members) {
+    if (const auto duplicate = find_duplicate_member(topology, member, leaves)) return duplicate;
   }
   return std::nullopt;
 }
 
-/// With links, whatever takes part in a service must have one.
+/// Checks network keys. If there are any links, every component that a service uses needs one.
 void check_network(const Topology& topology, Diagnostics& diagnostics) {
   const bool any_workload = std::ranges::any_of(topology.services, &TopologyService::has_workload);
-  const std::set<std::size_t> linked = topology.linked();
-  std::set<std::uint32_t> told;  // one message for all that one key stands for
+  const std::set<std::size_t> linked = topology.link_endpoints();
+  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
   for (const TopologyComponent& component : topology.components) {
     const auto c = static_cast<std::size_t>(&component - topology.components.data());
     const Settings& s = *component.settings;
     if (!any_workload) {
-      diagnostics.no_effect(s, "latency",
-                            "no service has a workload, so there is no response time");
+      diagnostics.add_no_effect(s, "latency",
+                                "no service has a workload, so there is no response time");
     }
-    if (component.is(Part::forwarder) && linked.count(c) == 0 &&
-        told.insert(component.place.begin).second) {
-      diagnostics.unused(component.place,
-                         fmt::format("{} '{}' has no link, so it forwards nothing",
-                                     component.kind->record.name, component.name),
-                         hint_of_link(topology, component, topology.services.front()));
+    if (component.has_network_role(NetworkRole::forwarder) && linked.count(c) == 0 &&
+        reported.insert(component.span.begin).second) {
+      diagnostics.add_unused_entry(component.span,
+                                   fmt::format("{} '{}' has no link, so it forwards nothing",
+                                               component.kind->schema.name, component.name),
+                                   link_hint(topology, component, topology.services.front()));
     }
-    if (s.truth("forwards") && linked.count(c) == 0 && component.number_in_range == 0) {
-      diagnostics.no_effect(s, "forwards", fmt::format("'{}' has no link", component.name));
+    if (s.boolean("forwards") && linked.count(c) == 0 && component.index_in_range == 0) {
+      diagnostics.add_no_effect(s, "forwards", fmt::format("'{}' has no link", component.name));
     }
   }
   check_storage(topology, diagnostics);
-  if (!topology.networked()) return;
+  if (!topology.has_links()) return;
   for (const TopologyService& service : topology.services) {
-    std::set<std::size_t> parts{service.from};
+    std::set<std::size_t> required{service.client};
     for (const std::size_t g : service.groups()) {
-      for (const std::size_t leaf : topology.leaves_of({true, g})) parts.insert(leaf);
+      for (const std::size_t leaf : topology.leaf_components({true, g})) required.insert(leaf);
     }
-    const std::set<std::size_t> on_the_path = parts;
-    std::vector<Clause> open = service.needs;
+    const std::set<std::size_t> on_the_path = required;
+    std::vector<AnyOfDependency> pending = service.dependencies;
     const auto add_needs = [&](std::size_t c) {
-      std::ranges::copy(topology.components[c].needs, std::back_inserter(open));
+      std::ranges::copy(topology.components[c].dependencies, std::back_inserter(pending));
     };
     std::ranges::for_each(on_the_path, add_needs);
-    for (std::size_t i = 0; i < open.size(); ++i) {
-      for (const Ref ref : Clause(open[i])) {
-        for (const std::size_t leaf : topology.leaves_of(ref)) {
-          if (topology.components[leaf].in_graph() && parts.insert(leaf).second) add_needs(leaf);
+    for (std::size_t i = 0; i < pending.size(); ++i) {
+      for (const EntityRef ref : AnyOfDependency(pending[i])) {
+        for (const std::size_t leaf : topology.leaf_components(ref)) {
+          if (topology.components[leaf].is_network_node() && required.insert(leaf).second)
+            add_needs(leaf);
         }
       }
     }
-    for (const std::size_t part : parts) {
-      const TopologyComponent& component = topology.components[part];
-      if (linked.count(part) != 0) continue;
-      if (component.is(Part::storage) && on_the_path.count(part) == 0) continue;  // attached
-      if (!told.insert(component.place.begin).second) continue;
-      diagnostics.add(
-          component.place,
+    for (const std::size_t c : required) {
+      const TopologyComponent& component = topology.components[c];
+      if (linked.count(c) != 0) continue;
+      // direct-attached storage needs no link
+      if (component.has_network_role(NetworkRole::storage) && on_the_path.count(c) == 0) continue;
+      if (!reported.insert(component.span.begin).second) continue;
+      diagnostics.add_error(
+          component.span,
           fmt::format("'{}' has no link, and service '{}' needs it", component.name, service.name),
-          hint_of_link(topology, component, service));
+          link_hint(topology, component, service));
     }
   }
 }
@@ -296,83 +305,84 @@ void check_load(const TopologyService& service, Diagnostics& diagnostics) {
   const Settings& s = service.settings;
   for (const char* key : {"profile", "surges", "growth", "serves_at_least", "request_cost"}) {
     if (service.has_workload()) continue;
-    diagnostics.no_effect(s, key, fmt::format("service '{}' has no workload", service.name),
-                          "write workload: {reads: 380/s, writes: 20/s}");
+    diagnostics.add_no_effect(s, key, fmt::format("service '{}' has no workload", service.name),
+                              "write workload: {reads: 380/s, writes: 20/s}");
   }
-  const std::vector<Entry>& profile = s.table("profile");
-  if (profile.empty() || !is_whole(profile)) return;
-  std::optional<ProfileClash> clash;
-  const Profile week = profile_of(profile, clash);
-  if (clash) {
-    diagnostics.add(profile[clash->second].name.place,
-                    fmt::format("'{}' and '{}' overlap, on {}; expected one load for every hour",
-                                profile[clash->first].name.name, profile[clash->second].name.name,
-                                clash->when));
+  const std::vector<TableEntry>& profile = s.table("profile");
+  if (profile.empty() || !is_complete_profile(profile)) return;
+  std::optional<ProfileOverlap> overlap;
+  const WeeklyProfile week = make_weekly_profile(profile, overlap);
+  if (overlap) {
+    diagnostics.add_error(
+        profile[overlap->second_entry].name.span,
+        fmt::format("'{}' and '{}' overlap, on {}; expected one load for every hour",
+                    profile[overlap->first_entry].name.name,
+                    profile[overlap->second_entry].name.name, overlap->start_text));
   } else if (std::ranges::all_of(week.levels, [](double l) { return l == 0; })) {
-    diagnostics.add(s.at("profile").key_place, "a profile whose load is always 0 %");
+    diagnostics.add_error(s.at("profile").key_span, "a profile whose load is always 0 %");
   }
 }
 
-/// Repairs that never end, or take no time, where a mean of them is needed; lives by the clock.
-void check_availability_key(const TopologyComponent& component, Diagnostics& diagnostics) {
-  for (const Entry& mode : component.failures()) {
+/// Rejects a calendar-based time to failure, and `availability` with a zero or infinite MTTR.
+void check_failure_times(const TopologyComponent& component, Diagnostics& diagnostics) {
+  for (const TableEntry& mode : component.failure_modes()) {
     const Settings& s = mode.settings;
-    if (s.has("time_to_failure") && s.law("time_to_failure")->goes_by_the_clock()) {
-      diagnostics.add(s.at("time_to_failure").place,
-                      "a life has no hour at which it begins; 'hours' is for what people do");
+    if (s.has("time_to_failure") && s.distribution("time_to_failure")->follows_calendar()) {
+      diagnostics.add_error(s.at("time_to_failure").span,
+                            "a life has no hour at which it begins; 'hours' is for what people do");
     }
     if (!s.has("availability") || !s.has("time_to_repair")) continue;
-    const double mean_s = s.law("time_to_repair")->mean();
+    const double mean_s = s.distribution("time_to_repair")->mean();
     if (mean_s > 0 && std::isfinite(mean_s)) continue;
-    diagnostics.add(s.at("availability").key_place,
-                    "'availability' needs a time to repair whose mean is above 0 and finite");
+    diagnostics.add_error(s.at("availability").key_span,
+                          "'availability' needs a time to repair whose mean is above 0 and finite");
   }
 }
 
-/// Planned work on the group, or its provisioning, takes away what others run on.
-bool takes_hosts(const Topology& topology, std::size_t group) {
+/// True if `group` hosts components and is drained by maintenance or provisioning.
+bool drains_hosts(const Topology& topology, std::size_t group) {
   const TopologyGroup& hosts = topology.groups[group];
-  return carries_others(topology, hosts) &&
+  return hosts_components(topology, hosts) &&
          (hosts.settings.has("provisioning") ||
-          std::ranges::any_of(topology.work,
-                              [&](const TopologyWork& work) { return work.group == group; }));
+          std::ranges::any_of(topology.planned_work,
+                              [&](const PlannedWork& work) { return work.group == group; }));
 }
 
-/// What is written but used by nothing is more likely a slip than a wish.
-void check_use(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<Ref> in_use = topology.needed();
+/// Reports crews, groups and clients that are never used, which is probably a mistake.
+void check_unused(const Topology& topology, Diagnostics& diagnostics) {
+  std::set<EntityRef> in_use = topology.dependency_targets();
   for (const TopologyComponent& component : topology.components) {
-    if (component.scheduler) in_use.insert({true, *component.scheduler});
+    if (component.scheduler_group) in_use.insert({true, *component.scheduler_group});
   }
   for (const TopologyGroup& group : topology.groups) {
-    if (group.store) in_use.insert({true, *group.store});
+    if (group.session_store) in_use.insert({true, *group.session_store});
     in_use.insert(group.members.begin(), group.members.end());
   }
   for (const TopologyService& service : topology.services) {
-    in_use.insert({false, service.from});
+    in_use.insert({false, service.client});
     for (const std::size_t g : service.groups()) in_use.insert({true, g});
   }
-  const std::set<std::string> used = crews_with_work(*topology.resolved);
+  const std::set<std::string> busy_crews = crews_in_use(*topology.resolved);
   const bool any_failure = std::ranges::any_of(
-      topology.components, [](const TopologyComponent& c) { return !c.failures().empty(); });
+      topology.components, [](const TopologyComponent& c) { return !c.failure_modes().empty(); });
   for (const TopologyCrew& crew : topology.crews) {
-    if (used.count(crew.name) != 0) continue;
-    diagnostics.unused(
-        crew.place, fmt::format("crew '{}' repairs nothing", crew.name),
+    if (busy_crews.count(crew.name) != 0) continue;
+    diagnostics.add_unused_entry(
+        crew.span, fmt::format("crew '{}' repairs nothing", crew.name),
         any_failure ? fmt::format("write repair: {{crew: {}}} in a failure mode", crew.name) : "");
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     if (in_use.contains({true, g}) || topology.services.empty()) continue;
-    if (takes_hosts(topology, g)) continue;
-    diagnostics.unused(topology.groups[g].place,
-                       fmt::format("group '{}' is in no service", topology.groups[g].name));
+    if (drains_hosts(topology, g)) continue;
+    diagnostics.add_unused_entry(topology.groups[g].span, fmt::format("group '{}' is in no service",
+                                                                      topology.groups[g].name));
   }
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    if (!component.is(Part::client)) continue;
+    if (!component.has_network_role(NetworkRole::client)) continue;
     if (in_use.contains({false, c}) || topology.services.empty()) continue;
-    diagnostics.unused(component.place,
-                       fmt::format("client '{}' is served by no service", component.name));
+    diagnostics.add_unused_entry(
+        component.span, fmt::format("client '{}' is served by no service", component.name));
   }
 }
 
@@ -383,64 +393,65 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
     crews.emplace(crew.name, &crew);
     names.push_back(crew.name);
     const Settings& s = crew.settings;
-    if (s.has("spares") != s.has("resupply") && !s.has_refused("spares") &&
-        !s.has_refused("resupply")) {
-      diagnostics.add(
-          s.at(s.has("spares") ? "spares" : "resupply").key_place,
+    if (s.has("spares") != s.has("resupply") && !s.is_invalid("spares") &&
+        !s.is_invalid("resupply")) {
+      diagnostics.add_error(
+          s.at(s.has("spares") ? "spares" : "resupply").key_span,
           "'spares' and 'resupply' go together: the parts in stock, and the time until a "
           "used one has been replaced",
           "write spares: 2 and resupply: 30d");
     }
-    if (s.has("cost") && !s.says("spares")) {
-      diagnostics.no_effect(s.record("cost"), "spare", "the crew has no 'spares'", "");
+    if (s.has("cost") && !s.has_or_invalid("spares")) {
+      diagnostics.add_no_effect(s.map("cost"), "spare", "the crew has no 'spares'", "");
     }
-    const bool queues = !s.has("discipline") || discipline_of(s) == Discipline::fcfs ||
-                        discipline_of(s) == Discipline::priority;
+    const bool queues = !s.has("discipline") || discipline_of(s) == QueueDiscipline::fcfs ||
+                        discipline_of(s) == QueueDiscipline::priority;
     if (s.has("spares") && !queues) {
-      diagnostics.add(
-          s.at("discipline").place,
+      diagnostics.add_error(
+          s.at("discipline").span,
           fmt::format("'spares' with the discipline {} is not supported yet", s.text("discipline")),
           "write fcfs or priority");
     }
-    const bool has_order = !s.has("discipline") || (discipline_of(s) != Discipline::random &&
-                                                    discipline_of(s) != Discipline::shared);
-    if (crew.is_called && !has_order) {
-      diagnostics.add(
-          s.at("discipline").place,
+    const bool has_order = !s.has("discipline") || (discipline_of(s) != QueueDiscipline::random &&
+                                                    discipline_of(s) != QueueDiscipline::shared);
+    if (crew.is_on_call && !has_order) {
+      diagnostics.add_error(
+          s.at("discipline").span,
           fmt::format("the discipline {} is not supported yet where a crew is called, or "
                       "does more than repairs",
                       s.text("discipline")),
           "write fcfs or priority");
     }
   }
-  std::vector<NamedAt> called = crews_in_laws(*topology.resolved);
-  for (const TopologyAlert& alert : topology.alerts) called.push_back(alert.settings.name("calls"));
-  for (const NamedAt& crew : called) {
+  std::vector<LocatedName> uses = crews_in_distributions(*topology.resolved);
+  for (const TopologyAlert& alert : topology.alerts) uses.push_back(alert.settings.name("calls"));
+  for (const LocatedName& crew : uses) {
     if (crews.count(crew.name) != 0) continue;
-    diagnostics.add(crew.place, fmt::format("no crew is called '{}'", crew.name),
-                    names.empty()
-                        ? fmt::format("write crews: {{{}: {{size: 1}}}} in the topology", crew.name)
-                        : suggest(crew.name, names));
+    diagnostics.add_error(
+        crew.span, fmt::format("no crew is called '{}'", crew.name),
+        names.empty() ? fmt::format("write crews: {{{}: {{size: 1}}}} in the topology", crew.name)
+                      : suggestion_for(crew.name, names));
   }
   for (const TopologyComponent& component : topology.components) {
-    for (const Entry& mode : component.failures()) {
+    for (const TableEntry& mode : component.failure_modes()) {
       if (!mode.settings.has("repair")) continue;
-      const Settings& repair = mode.settings.record("repair");
+      const Settings& repair = mode.settings.map("repair");
       if (!repair.has("crew")) continue;
-      const NamedAt& name = repair.name("crew");
+      const LocatedName& name = repair.name("crew");
       const auto it = crews.find(name.name);
       if (it == crews.end()) {
-        diagnostics.add(name.place, fmt::format("no crew is called '{}'", name.name),
-                        suggest(name.name, names));
+        diagnostics.add_error(name.span, fmt::format("no crew is called '{}'", name.name),
+                              suggestion_for(name.name, names));
         continue;
       }
-      if (!repair.given("priority") || !it->second->settings.has("discipline")) continue;
-      const Discipline discipline = discipline_of(it->second->settings);
-      if (discipline != Discipline::priority && discipline != Discipline::preemptive) {
-        diagnostics.no_effect(repair, "priority",
-                              fmt::format("the discipline of crew '{}' is {}", name.name,
-                                          it->second->settings.text("discipline")),
-                              fmt::format("write discipline: priority in crew '{}'", name.name));
+      if (!repair.is_explicit("priority") || !it->second->settings.has("discipline")) continue;
+      const QueueDiscipline discipline = discipline_of(it->second->settings);
+      if (discipline != QueueDiscipline::priority && discipline != QueueDiscipline::preemptive) {
+        diagnostics.add_no_effect(
+            repair, "priority",
+            fmt::format("the discipline of crew '{}' is {}", name.name,
+                        it->second->settings.text("discipline")),
+            fmt::format("write discipline: priority in crew '{}'", name.name));
       }
     }
   }
@@ -448,102 +459,107 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
 
 void check_group(const Topology& topology, const TopologyGroup& group, Diagnostics& diagnostics) {
   const auto size = static_cast<double>(group.members.size());
-  for (const Ref member : group.members) {
-    if (member.group) continue;
+  for (const EntityRef member : group.members) {
+    if (member.is_group) continue;
     const TopologyComponent& component = topology.components[member.index];
-    if (!component.in_graph()) {
-      diagnostics.add(
-          group.settings.at("members").place,
+    if (!component.is_network_node()) {
+      diagnostics.add_error(
+          group.settings.at("members").span,
           fmt::format("{} is a member of group '{}'; expected components that serve requests",
-                      spoken(component), group.name));
+                      display_name(component), group.name));
     }
-    if (component.is(Part::client)) {
-      diagnostics.add(group.settings.at("members").place,
-                      fmt::format("client '{}' is a member of group '{}'; clients are served, they "
-                                  "do not serve",
-                                  component.name, group.name));
+    if (component.has_network_role(NetworkRole::client)) {
+      diagnostics.add_error(
+          group.settings.at("members").span,
+          fmt::format("client '{}' is a member of group '{}'; clients are served, they "
+                      "do not serve",
+                      component.name, group.name));
     }
   }
-  if (group.members.empty()) return;  // has its message already
-  const bool voted = group.settings.has("votes");
-  const std::vector<int> votes = votes_of(group.settings, group.members.size());
-  const double most = voted ? std::accumulate(votes.begin(), votes.end(), 0) : size;
-  for (const std::string& key : group.policy->counts) {
-    if (!group.settings.has(key) || group.settings.number(key) <= most) continue;
+  if (group.members.empty()) return;  // the empty group was already reported
+  const bool has_votes = group.settings.has("votes");
+  const std::vector<int> votes = member_votes(group.settings, group.members.size());
+  const double max_count = has_votes ? std::accumulate(votes.begin(), votes.end(), 0) : size;
+  for (const std::string& key : group.policy->member_count_keys) {
+    if (!group.settings.has(key) || group.settings.number(key) <= max_count) continue;
     const Setting& setting = group.settings.at(key);
-    diagnostics.add(
-        setting.is_default ? group.place : setting.place,
-        fmt::format("'{}' is {}; group '{}' has {} {}{}", key, group.settings.number(key),
-                    group.name, most, voted ? "vote" : "member", most == 1.0 ? "" : "s"));
+    diagnostics.add_error(setting.is_default ? group.span : setting.span,
+                          fmt::format("'{}' is {}; group '{}' has {} {}{}", key,
+                                      group.settings.number(key), group.name, max_count,
+                                      has_votes ? "vote" : "member", max_count == 1.0 ? "" : "s"));
   }
-  if (!group.settings.says("shards")) {
-    diagnostics.no_effect(group.settings, "copies", "without 'shards' each member stores all keys",
-                          "write shards: 6 beside it");
+  if (!group.settings.has_or_invalid("shards")) {
+    diagnostics.add_no_effect(group.settings, "copies",
+                              "without 'shards' each member stores all keys",
+                              "write shards: 6 beside it");
   }
   if (group.settings.has("need") && group.settings.has("active") &&
       group.settings.number("need") > group.settings.number("active")) {
-    diagnostics.add(group.settings.at("need").place,
-                    fmt::format("'need' is {}, but only {} are active",
-                                group.settings.number("need"), group.settings.number("active")),
-                    fmt::format("write active: {}", group.settings.number("need")));
+    diagnostics.add_error(
+        group.settings.at("need").span,
+        fmt::format("'need' is {}, but only {} are active", group.settings.number("need"),
+                    group.settings.number("active")),
+        fmt::format("write active: {}", group.settings.number("need")));
   }
 }
 
 }  // namespace
 
-bool carries_others(const Topology& topology, const TopologyGroup& group) {
+bool hosts_components(const Topology& topology, const TopologyGroup& group) {
   return std::ranges::any_of(topology.components, [&](const auto& c) {
     return std::ranges::any_of(c.hosts, [&](std::size_t host) {
-      return std::ranges::count(group.members, Ref{false, host}) > 0;
+      return std::ranges::count(group.members, EntityRef{false, host}) > 0;
     });
   });
 }
 
 void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
               Diagnostics& diagnostics) {
-  const std::set<std::size_t> stopped = made_to_fail(topology);
+  const std::set<std::size_t> forced_to_fail = components_forced_to_fail(topology);
   for (const TopologyComponent& component : topology.components) {
-    if (component.kind == nullptr || component.number_in_range > 0) continue;
-    check_keys_have_an_effect(topology, component, stopped, diagnostics);
-    check_availability_key(component, diagnostics);
+    if (component.kind == nullptr || component.index_in_range > 0) continue;
+    check_keys_have_an_effect(topology, component, forced_to_fail, diagnostics);
+    check_failure_times(component, diagnostics);
   }
   check_crews(topology, diagnostics);
-  check_data(topology, diagnostics);
+  check_destroys_data(topology, diagnostics);
   for (const TopologyService& service : topology.services) check_load(service, diagnostics);
-  const auto tell = [&](Place place, std::string message, std::string hint) {
-    diagnostics.add(place, std::move(message), std::move(hint));
+  const auto report = [&](SourceSpan place, std::string message, std::string hint) {
+    diagnostics.add_error(place, std::move(message), std::move(hint));
   };
   for (std::size_t g = 0; g < facts.size(); ++g) {
     check_group(topology, topology.groups[g], diagnostics);
     const Policy& policy = *topology.groups[g].policy;
-    if (!facts[g].members.empty() && policy.check) policy.check(Rules(facts[g], tell));
+    if (!facts[g].members.empty() && policy.validate)
+      policy.validate(GroupValidator(facts[g], report));
   }
   check_placement(topology, diagnostics);
   check_replication(topology, facts, diagnostics);
-  if (!Circles(topology, diagnostics).none()) return;
-  std::map<std::size_t, const TopologyGroup*> standby_group_of;
+  if (!CycleChecker(topology, diagnostics).is_acyclic()) return;
+  std::map<std::size_t, const TopologyGroup*> role_group_of;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
-    std::set<std::size_t> seen;
-    if (const auto twice = counted_twice(topology, {true, g}, seen)) {
-      diagnostics.add(group.place,
-                      fmt::format("group '{}' counts '{}' twice, through a group in it", group.name,
-                                  topology.components[*twice].name));
+    std::set<std::size_t> leaves;
+    if (const auto duplicate = find_duplicate_member(topology, {true, g}, leaves)) {
+      diagnostics.add_error(
+          group.span, fmt::format("group '{}' counts '{}' twice, through a group in it", group.name,
+                                  topology.components[*duplicate].name));
     }
     if (!group.policy->has_roles) continue;
-    for (const std::size_t leaf : seen) {
-      const auto [it, fresh] = standby_group_of.emplace(leaf, &group);
-      // Who copies for several may be the primary of one and a replica of another.
-      const bool both = group.policy->fed_by_streams && it->second->policy == group.policy;
-      if (fresh || both) continue;
-      diagnostics.add(group.place,
-                      fmt::format("'{}' has a role in group '{}' already; a component has one",
+    for (const std::size_t leaf : leaves) {
+      const auto [it, is_new] = role_group_of.emplace(leaf, &group);
+      // With replication, a component may be the primary of one group and a replica in another.
+      const bool may_share =
+          group.policy->uses_replication_streams && it->second->policy == group.policy;
+      if (is_new || may_share) continue;
+      diagnostics.add_error(
+          group.span, fmt::format("'{}' has a role in group '{}' already; a component has one",
                                   topology.components[leaf].name, it->second->name));
     }
   }
-  // What is wrong so far has its own messages; only then is it known what is used.
+  // Earlier errors can make elements look unused, so run the remaining checks only without any.
   if (!diagnostics.empty()) return;
-  check_use(topology, diagnostics);
+  check_unused(topology, diagnostics);
   check_domains(topology, diagnostics);
   check_network(topology, diagnostics);
 }

@@ -1,33 +1,33 @@
-// The rules of a topology that a single value cannot break.
+// Validates the rules of a topology that involve more than one value.
 #pragma once
 
 #include <set>
 #include <vector>
 
-#include "models/policies/rules.hpp"
+#include "models/policies/group_validator.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines {
 
-/// Adds a diagnostic for every rule that is broken. `facts`: of its groups.
+/// Adds a diagnostic for each broken rule. `facts` has one entry per group.
 void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
               Diagnostics& diagnostics);
 
-/// The part of it that is about sessions, hosts and heartbeats.
+/// Validates sessions, hosts and heartbeats. Called by `validate`.
 void check_placement(const Topology& topology, Diagnostics& diagnostics);
-/// The part that is about groups that copy data, and the streams between them.
+/// Validates replicated groups, replication streams and objectives. Called by `validate`.
 void check_replication(const Topology& topology, const std::vector<GroupFacts>& facts,
                        Diagnostics& diagnostics);
 
-/// A key of a range may do something for some of its components alone: it goes from the others, as
-/// if each had been written by itself.
-void drop_idle_keys(Topology& topology);
-/// Whether it restarts when something returns: a domain that it is in, or a feed that it needs.
-bool has_power(const Topology& topology, const TopologyComponent& component);
-/// Components that others may stop, though they have no failure modes: by a script, or by fencing.
-std::set<std::size_t> made_to_fail(const Topology& topology);
+/// If a key of a range affects only some of its components, removes the key from the others, as if
+/// each had been declared separately.
+void drop_ineffective_keys(Topology& topology);
+/// True if `component` is in a domain or depends on one, and so restarts when power returns.
+bool has_power_source(const Topology& topology, const TopologyComponent& component);
+/// Returns the components that scripted faults or fencing can stop, even without failure modes.
+std::set<std::size_t> components_forced_to_fail(const Topology& topology);
 
-/// Whether others run on members of the group.
-bool carries_others(const Topology& topology, const TopologyGroup& group);
+/// True if any component runs on a member of `group`.
+bool hosts_components(const Topology& topology, const TopologyGroup& group);
 
 }  // namespace nines

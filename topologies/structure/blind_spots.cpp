@@ -12,123 +12,127 @@ namespace {
 class CommonCauses {
  public:
   explicit CommonCauses(const Topology& topology) : topology_(topology) {
-    const auto strike_together = [&](const auto& members) {
+    const auto add_human_cause = [&](const auto& members) {
       for (const std::vector<std::size_t>& member : members)
-        struck_.insert(member.begin(), member.end());
+        exposed_to_human_error_.insert(member.begin(), member.end());
     };
-    for (const TopologyWork& work : topology.work) {
-      if (work.settings.has("bad")) strike_together(work.members);
+    for (const PlannedWork& work : topology.planned_work) {
+      if (work.settings.has("bad")) add_human_cause(work.members);
     }
     for (const TopologyGroup& group : topology.groups) {
       const Settings& s = group.settings;
-      if (s.has("mistakes") && s.record("mistakes").text("strikes") == "all") {
-        strike_together(std::array{group.components()});
+      if (s.has("mistakes") && s.map("mistakes").text("strikes") == "all") {
+        add_human_cause(std::array{group.component_members()});
       }
     }
   }
 
-  /// Whether the component, or anything that it cannot do without, has a failure mode.
-  bool may_fail(std::size_t component) const { return !causes_of({false, component}).empty(); }
+  /// True if the component, or any of its domains, hosts and dependencies, has a failure mode.
+  bool can_fail(std::size_t component) const { return !failure_causes({false, component}).empty(); }
 
-  /// None: fewer than two of its members may fail.
-  std::optional<bool> is_shared_in(const TopologyGroup& group) const {
+  /// True if two members share a cause of failure; nullopt if fewer than two members can fail.
+  std::optional<bool> has_common_cause(const TopologyGroup& group) const {
     std::set<std::size_t> seen;
-    std::size_t failing = 0;
-    for (const Ref member : group.members) {
-      const std::set<std::size_t> causes = causes_of(member);
-      if (!causes.empty()) ++failing;
+    std::size_t failing_members = 0;
+    for (const EntityRef member : group.members) {
+      const std::set<std::size_t> causes = failure_causes(member);
+      if (!causes.empty()) ++failing_members;
       for (const std::size_t cause : causes) {
         if (!seen.insert(cause).second) return true;
       }
     }
-    if (failing < 2) return std::nullopt;
-    return !group.needs.empty();
+    if (failing_members < 2) return std::nullopt;
+    return !group.dependencies.empty();
   }
 
  private:
-  static constexpr std::size_t kPeople = SIZE_MAX;  ///< as a cause: releases and mistakes
+  static constexpr std::size_t kHumanCause = SIZE_MAX;  ///< stands for bad releases and human error
 
-  /// Components with a failure mode among the member and all that it needs, at any depth.
-  std::set<std::size_t> causes_of(Ref member) const {
+  /// Returns the components with a failure mode among `member` and its transitive dependencies.
+  std::set<std::size_t> failure_causes(EntityRef member) const {
     std::set<std::size_t> seen;
     std::set<std::size_t> causes;
-    std::vector<std::size_t> open = topology_.leaves_of(member);
-    while (!open.empty()) {
-      const std::size_t c = open.back();
-      open.pop_back();
+    std::vector<std::size_t> pending = topology_.leaf_components(member);
+    while (!pending.empty()) {
+      const std::size_t c = pending.back();
+      pending.pop_back();
       if (!seen.insert(c).second) continue;
       const TopologyComponent& component = topology_.components[c];
-      if (!component.failures().empty()) causes.insert(c);
-      if (struck_.contains(c)) causes.insert(kPeople);
-      append(open, component.domains);
-      if (!component.hosts.empty()) open.push_back(component.hosts[component.first_host]);
-      for (const Clause& clause : component.needs) {
-        for (const Ref needed : clause) append(open, topology_.leaves_of(needed));
+      if (!component.failure_modes().empty()) causes.insert(c);
+      if (exposed_to_human_error_.contains(c)) causes.insert(kHumanCause);
+      append(pending, component.domains);
+      if (!component.hosts.empty()) pending.push_back(component.hosts[component.initial_host]);
+      for (const AnyOfDependency& clause : component.dependencies) {
+        for (const EntityRef needed : clause) append(pending, topology_.leaf_components(needed));
       }
     }
     return causes;
   }
 
   const Topology& topology_;
-  std::set<std::size_t> struck_;
+  std::set<std::size_t> exposed_to_human_error_;
 };
 
 }  // namespace
 
-Happenings happenings_in(const Topology& topology) {
-  Happenings has;
-  for (const TopologyWork& work : topology.work)
-    (work.settings.has("bad") ? has.releases : has.work) = true;
+ModelledEvents find_modelled_events(const Topology& topology) {
+  ModelledEvents events;
+  for (const PlannedWork& work : topology.planned_work)
+    (work.settings.has("bad") ? events.has_bad_releases : events.has_maintenance) = true;
   for (const TopologyComponent& component : topology.components) {
-    for (const Entry& mode : component.failures())
-      has.work = has.work || mode.settings.has("replaced");
+    for (const TableEntry& mode : component.failure_modes())
+      events.has_maintenance = events.has_maintenance || mode.settings.has("replaced");
   }
   for (const TopologyGroup& group : topology.groups)
-    has.mistakes = has.mistakes || group.settings.has("mistakes");
+    events.has_human_error = events.has_human_error || group.settings.has("mistakes");
   for (const TopologyService& service : topology.services) {
-    has.surges = has.surges || !service.settings.table("surges").empty();
-    has.growth = has.growth || service.settings.given("growth");
+    events.has_surges = events.has_surges || !service.settings.table("surges").empty();
+    events.has_growth = events.has_growth || service.settings.is_explicit("growth");
   }
-  has.experiments = !topology.experiments.empty();
-  has.faults = !topology.faults.empty();
-  return has;
+  events.has_experiments = !topology.experiments.empty();
+  events.has_scripted_faults = !topology.faults.empty();
+  return events;
 }
 
-BlindSpots blind_spots_of(const Topology& topology) {
+BlindSpots find_blind_spots(const Topology& topology) {
   BlindSpots spots;
   const CommonCauses causes(topology);
-  std::set<std::size_t> shared;  // that others are in, need or send through
-  const bool networked = topology.networked();
-  bool surroundings_fail = false;
+  std::set<std::size_t> shared;  // domains, forwarders and dependencies
+  const bool networked = topology.has_links();
+  bool infrastructure_can_fail = false;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     shared.insert(component.domains.begin(), component.domains.end());
-    if (component.is(Part::forwarder) && networked) shared.insert(c);
-    surroundings_fail = surroundings_fail || ((component.forwards || component.is(Part::link)) &&
-                                              networked && !component.failures().empty());
+    if (component.has_network_role(NetworkRole::forwarder) && networked) shared.insert(c);
+    infrastructure_can_fail =
+        infrastructure_can_fail ||
+        ((component.forwards_traffic || component.has_network_role(NetworkRole::link)) &&
+         networked && !component.failure_modes().empty());
   }
-  for (const Ref needed : topology.needed()) {
-    if (!needed.group) shared.insert(needed.index);
+  for (const EntityRef needed : topology.dependency_targets()) {
+    if (!needed.is_group) shared.insert(needed.index);
   }
   for (const std::size_t c : shared) {
     const TopologyComponent& component = topology.components[c];
-    const bool fails = component.is(Part::domain)
-                           ? !component.failures().empty() || !component.needs.empty()
-                           : causes.may_fail(c);
-    surroundings_fail = surroundings_fail || (fails && component.is(Part::domain));
-    if (!fails) spots.never_fail.push_back(component.own_name());
+    const bool can_fail =
+        component.has_network_role(NetworkRole::domain)
+            ? !component.failure_modes().empty() || !component.dependencies.empty()
+            : causes.can_fail(c);
+    infrastructure_can_fail =
+        infrastructure_can_fail || (can_fail && component.has_network_role(NetworkRole::domain));
+    if (!can_fail) spots.never_failing_components.push_back(component.short_name());
   }
-  bool any_shared = surroundings_fail;
+  bool any_common_cause = infrastructure_can_fail;
   for (const TopologyGroup& group : topology.groups) {
-    const std::optional<bool> is_shared = causes.is_shared_in(group);
-    any_shared = any_shared || is_shared == true;
-    if (group.shard && group.shard->number == 0 && group.shard->mixed &&
-        group.shard->mixed->racks > 1 && !group.settings.has("placement"))
-      spots.assumed_rack_aware.push_back(group.whole_name());
-    if (is_shared == false && (!group.shard || group.shard->number == 0))
-      spots.independent.push_back(&group);
+    const std::optional<bool> has_common_cause = causes.has_common_cause(group);
+    any_common_cause = any_common_cause || has_common_cause == true;
+    if (group.shard && group.shard->index == 0 && group.shard->key_placement &&
+        group.shard->key_placement->rack_count > 1 && !group.settings.has("placement"))
+      spots.assumed_rack_aware_groups.push_back(group.declared_name());
+    if (has_common_cause == false && (!group.shard || group.shard->index == 0))
+      spots.independent_groups.push_back(&group);
   }
-  spots.nothing_fails_together = !any_shared && !spots.independent.empty();
+  spots.has_no_common_cause = !any_common_cause && !spots.independent_groups.empty();
   return spots;
 }
 

@@ -1,4 +1,4 @@
-// Blind spots: what takes real services down, and a topology does not have.
+// Blind spots: common causes of real outages that a topology does not model.
 #pragma once
 
 #include <string>
@@ -8,28 +8,29 @@
 
 namespace nines {
 
-/// What happens in a topology beside failures.
-struct Happenings {
-  bool releases = false;  ///< that may be bad
-  bool work = false;      ///< other planned work
-  bool mistakes = false;
-  bool surges = false;
-  bool growth = false;
-  bool experiments = false;
-  bool faults = false;  ///< scripted ones
+/// The kinds of event, other than random failures, that a topology models.
+struct ModelledEvents {
+  bool has_bad_releases = false;  ///< deployments that may be faulty
+  bool has_maintenance = false;   ///< other planned work, or preventive replacement
+  bool has_human_error = false;
+  bool has_surges = false;
+  bool has_growth = false;
+  bool has_experiments = false;
+  bool has_scripted_faults = false;
 };
-Happenings happenings_in(const Topology& topology);
+ModelledEvents find_modelled_events(const Topology& topology);
 
 struct BlindSpots {
-  /// Domains with members, and power feeds, switches and the like that others need: all without a
-  /// failure mode.
-  std::vector<std::string> never_fail;
-  /// Groups of several members that may fail, and no cause of failure that two of them share.
-  std::vector<const TopologyGroup*> independent;
-  /// Groups whose replicas are taken to be in different domains, though the file does not say so.
-  std::vector<std::string> assumed_rack_aware;
-  bool nothing_fails_together = false;  ///< all such groups are so, and no domain or network fails
+  /// Names of shared infrastructure without a failure mode: domains with members, switches, power
+  /// feeds and other dependencies.
+  std::vector<std::string> never_failing_components;
+  /// Groups in which several members can fail, but no two share a cause of failure.
+  std::vector<const TopologyGroup*> independent_groups;
+  /// Sharded groups whose replicas are assumed to be in different racks, as `placement` is not set.
+  std::vector<std::string> assumed_rack_aware_groups;
+  /// True if no group has a common cause of failure, and no domain or network part can fail.
+  bool has_no_common_cause = false;
 };
-BlindSpots blind_spots_of(const Topology& topology);
+BlindSpots find_blind_spots(const Topology& topology);
 
 }  // namespace nines

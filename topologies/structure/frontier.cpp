@@ -19,510 +19,538 @@
 namespace nines {
 namespace {
 
-constexpr int kMostBlocks = 32;
+constexpr int kMaxSegments = 32;
 
-// Where an edge of the diagram ends that leads to no node.
-constexpr std::uint32_t kToDown = 0xFFFFFFFFU;
-constexpr std::uint32_t kToStands = 0xFFFFFFFEU;
-constexpr std::uint32_t kGivenUp = 0xFFFFFFFDU;
-struct DiagramNode {
+// Edge targets that are leaves of the BDD. All other values index the nodes of the next level.
+constexpr std::uint32_t kDownLeaf = 0xFFFFFFFFU;
+constexpr std::uint32_t kAvailableLeaf = 0xFFFFFFFEU;
+constexpr std::uint32_t kPrunedLeaf = 0xFFFFFFFDU;
+struct BddNode {
   std::uint32_t if_down;
   std::uint32_t if_up;
 };
 
-class Frontier {
+class FrontierBdd {
  public:
-  Frontier(const Success& success, const std::vector<std::size_t>& elements)
-      : plan_(success, elements), all_ends_(plan_.end_count) {
-    std::iota(all_ends_.begin(), all_ends_.end(), std::size_t{0});
+  FrontierBdd(const StructureFunction& function, const std::vector<std::size_t>& elements)
+      : plan_(function, elements), all_terminals_(plan_.terminal_count) {
+    std::iota(all_terminals_.begin(), all_terminals_.end(), std::size_t{0});
   }
 
-  const std::vector<std::size_t>& order() const { return plan_.order; }  ///< components
+  /// Returns the component that each level decides.
+  const std::vector<std::size_t>& variable_order() const { return plan_.variable_order; }
 
-  DiagramAnswer run(const std::vector<double>& down, const DiagramLimits& limits,
-                    const std::function<void(double)>& progress);
+  BddResult evaluate(const std::vector<double>& down_probability, const BddLimits& limits,
+                     const std::function<void(double)>& progress);
 
  private:
-  using Fact = FrontierPlan::Fact;
+  using UsabilityRule = FrontierPlan::UsabilityRule;
   using Link = FrontierPlan::Link;
-  /// How things are joined so far.
-  struct Joined {
-    std::vector<std::uint8_t> bits;    ///< by position: of live elements
-    std::vector<std::int8_t> block;    ///< by vertex; -1: not met yet, or met for the last time
-    std::vector<std::uint32_t> mask;   ///< by end: the blocks that it is linked into
-    std::vector<std::uint8_t> usable;  ///< by end, once known
-    std::uint32_t taken = 0;           ///< blocks in use
-    /// Of a pool: by block the votes of members of which no more is kept.
-    std::array<std::uint32_t, kMostBlocks> votes{};
+  /// The connectivity of the network decided so far. A segment is a connected part of it.
+  struct State {
+    std::vector<std::uint8_t> element_up;          ///< by position in the variable order
+    std::vector<std::int8_t> segment_of_vertex;    ///< -1: the vertex is not on the frontier
+    std::vector<std::uint32_t> terminal_segments;  ///< bit mask of the segments each is attached to
+    std::vector<std::uint8_t> terminal_usable;     ///< valid once the terminal is decided
+    std::uint32_t segments_in_use = 0;             ///< bit mask
+    /// With a pool: the total votes of the members that were folded into each segment.
+    std::array<std::uint32_t, kMaxSegments> segment_votes{};
   };
-  enum Verdict : std::uint8_t { kOpen, kStands, kDown };
+  enum Outcome : std::uint8_t { kUndecided, kAvailable, kDown };
 
   std::size_t key_bytes(std::size_t level) const {
-    return plan_.live_bits[level].size() + plan_.live_vertices[level].size() +
-           5 * ends_at(level).size() + (plan_.pool ? sizeof Joined::votes : 0);
+    return plan_.live_elements[level].size() + plan_.frontier_vertices[level].size() +
+           5 * tracked_terminals(level).size() + (plan_.pool ? sizeof State::segment_votes : 0);
   }
-  /// Those of which more is kept than a count.
-  const std::vector<std::size_t>& ends_at(std::size_t level) const {
-    return plan_.pool ? plan_.pool->open[level] : all_ends_;
+  /// Returns the terminals that a state stores individually: all except the folded pool members.
+  const std::vector<std::size_t>& tracked_terminals(std::size_t level) const {
+    return plan_.pool ? plan_.pool->tracked_terminals[level] : all_terminals_;
   }
-  void decode(const std::uint8_t* key, std::size_t level, Joined& out) const;
-  void encode(const Joined& in, std::size_t level, std::uint8_t* key) const;
-  void learn(Joined& joined, std::size_t level, const Fact& fact) const;
-  std::uint32_t new_block(Joined& joined) const;
-  void unite(Joined& joined, std::size_t level, std::uint32_t a, std::uint32_t b) const;
-  void tidy(Joined& joined, std::size_t level) const;
-  std::uint32_t parts_kept(Joined& joined, std::size_t level, std::uint32_t alive) const;
-  void count(Joined& joined, std::size_t level) const;
-  Verdict verdict(const Joined& joined, std::size_t level);
-  Verdict verdict_of_pool(const Joined& joined, std::size_t level, std::uint32_t alive) const;
-  std::uint32_t target(Joined& joined, std::size_t level, KeyTable& table,
-                       std::vector<std::uint8_t>& key);
-  void find_importance(const std::vector<double>& down,
-                       const std::vector<std::vector<DiagramNode>>& nodes,
-                       const std::vector<std::vector<double>>& forward,
-                       const std::vector<double>& down_before, DiagramAnswer& answer) const;
+  void decode(const std::uint8_t* key, std::size_t level, State& out) const;
+  void encode(const State& in, std::size_t level, std::uint8_t* key) const;
+  void apply_rule(State& state, std::size_t level, const UsabilityRule& rule) const;
+  std::uint32_t allocate_segment(State& state) const;
+  void merge_segments(State& state, std::size_t level, std::uint32_t a, std::uint32_t b) const;
+  void canonicalize(State& state, std::size_t level) const;
+  std::uint32_t relevant_segments(State& state, std::size_t level,
+                                  std::uint32_t live_segments) const;
+  void fold_pool_members(State& state, std::size_t level) const;
+  Outcome classify(const State& state, std::size_t level);
+  Outcome classify_pool(const State& state, std::size_t level, std::uint32_t live_segments) const;
+  std::uint32_t find_or_add_node(State& state, std::size_t level, KeyTable& table,
+                                 std::vector<std::uint8_t>& key);
+  void compute_importance(const std::vector<double>& down_probability,
+                          const std::vector<std::vector<BddNode>>& nodes,
+                          const std::vector<std::vector<double>>& node_mass,
+                          const std::vector<double>& down_by_level, BddResult& result) const;
 
   const FrontierPlan plan_;
-  std::vector<std::size_t> all_ends_;
-  std::unordered_map<std::vector<std::uint32_t>, Verdict, boost::hash<std::vector<std::uint32_t>>>
-      verdicts_;  ///< of one level
+  std::vector<std::size_t> all_terminals_;
+  std::unordered_map<std::vector<std::uint32_t>, Outcome, boost::hash<std::vector<std::uint32_t>>>
+      outcome_cache_;  ///< for the current level only
 };
 
-void Frontier::decode(const std::uint8_t* key, std::size_t level, Joined& out) const {
-  for (const std::size_t p : plan_.live_bits[level]) out.bits[p] = *key++;
-  out.taken = 0;
-  for (const std::size_t v : plan_.live_vertices[level]) {
-    out.block[v] = static_cast<std::int8_t>(*key++);
-    out.taken |= 1U << static_cast<unsigned>(out.block[v]);
+void FrontierBdd::decode(const std::uint8_t* key, std::size_t level, State& out) const {
+  for (const std::size_t p : plan_.live_elements[level]) out.element_up[p] = *key++;
+  out.segments_in_use = 0;
+  for (const std::size_t v : plan_.frontier_vertices[level]) {
+    out.segment_of_vertex[v] = static_cast<std::int8_t>(*key++);
+    out.segments_in_use |= 1U << static_cast<unsigned>(out.segment_of_vertex[v]);
   }
-  for (const std::size_t t : ends_at(level)) {
-    out.usable[t] = *key++;
-    std::memcpy(&out.mask[t], key, 4);
+  for (const std::size_t t : tracked_terminals(level)) {
+    out.terminal_usable[t] = *key++;
+    std::memcpy(&out.terminal_segments[t], key, 4);
     key += 4;
-    out.taken |= out.mask[t];
+    out.segments_in_use |= out.terminal_segments[t];
   }
   if (!plan_.pool) return;
-  std::memcpy(out.votes.data(), key, sizeof out.votes);
-  for (unsigned b = 0; b < kMostBlocks; ++b) out.taken |= out.votes[b] > 0 ? 1U << b : 0;
+  std::memcpy(out.segment_votes.data(), key, sizeof out.segment_votes);
+  for (unsigned b = 0; b < kMaxSegments; ++b)
+    out.segments_in_use |= out.segment_votes[b] > 0 ? 1U << b : 0;
 }
 
-void Frontier::encode(const Joined& in, std::size_t level, std::uint8_t* key) const {
-  for (const std::size_t p : plan_.live_bits[level]) *key++ = in.bits[p];
-  for (const std::size_t v : plan_.live_vertices[level]) {
-    *key++ = static_cast<std::uint8_t>(in.block[v]);
+void FrontierBdd::encode(const State& in, std::size_t level, std::uint8_t* key) const {
+  for (const std::size_t p : plan_.live_elements[level]) *key++ = in.element_up[p];
+  for (const std::size_t v : plan_.frontier_vertices[level]) {
+    *key++ = static_cast<std::uint8_t>(in.segment_of_vertex[v]);
   }
-  for (const std::size_t t : ends_at(level)) {
-    *key++ = in.usable[t];
-    std::memcpy(key, &in.mask[t], 4);
+  for (const std::size_t t : tracked_terminals(level)) {
+    *key++ = in.terminal_usable[t];
+    std::memcpy(key, &in.terminal_segments[t], 4);
     key += 4;
   }
-  if (plan_.pool) std::memcpy(key, in.votes.data(), sizeof in.votes);
+  if (plan_.pool) std::memcpy(key, in.segment_votes.data(), sizeof in.segment_votes);
 }
 
-std::uint32_t Frontier::new_block(Joined& joined) const {
-  for (int b = 0; b < kMostBlocks; ++b) {
-    if ((joined.taken >> b & 1U) != 0) continue;
-    joined.taken |= 1U << b;
+std::uint32_t FrontierBdd::allocate_segment(State& state) const {
+  for (int b = 0; b < kMaxSegments; ++b) {
+    if ((state.segments_in_use >> b & 1U) != 0) continue;
+    state.segments_in_use |= 1U << b;
     return static_cast<std::uint32_t>(b);
   }
   throw TooManyCombinations("a network with more than 32 separate parts at its frontier");
 }
 
-void Frontier::unite(Joined& joined, std::size_t level, std::uint32_t a, std::uint32_t b) const {
+void FrontierBdd::merge_segments(State& state, std::size_t level, std::uint32_t a,
+                                 std::uint32_t b) const {
   if (a == b) return;
-  for (const std::size_t v : plan_.near_vertices[level]) {
-    std::int8_t& block = joined.block[v];
-    if (block == static_cast<std::int8_t>(b)) block = static_cast<std::int8_t>(a);
+  for (const std::size_t v : plan_.affected_vertices[level]) {
+    std::int8_t& segment = state.segment_of_vertex[v];
+    if (segment == static_cast<std::int8_t>(b)) segment = static_cast<std::int8_t>(a);
   }
-  for (const std::size_t t : plan_.near_ends[level]) {
-    std::uint32_t& mask = joined.mask[t];
+  for (const std::size_t t : plan_.affected_terminals[level]) {
+    std::uint32_t& mask = state.terminal_segments[t];
     if ((mask >> b & 1U) != 0) mask = (mask & ~(1U << b)) | 1U << a;
   }
-  joined.votes[a] += std::exchange(joined.votes[b], 0);
-  joined.taken &= ~(1U << b);
+  state.segment_votes[a] += std::exchange(state.segment_votes[b], 0);
+  state.segments_in_use &= ~(1U << b);
 }
 
-/// On the way to a level.
-void Frontier::learn(Joined& joined, std::size_t level, const Fact& fact) const {
-  std::size_t bits = 0;
-  for (std::size_t i = 0; i < fact.support.size(); ++i) {
-    bits |= static_cast<std::size_t>(joined.bits[fact.support[i]]) << i;
+/// Updates `state` with a link or terminal whose state becomes known at `level`.
+void FrontierBdd::apply_rule(State& state, std::size_t level, const UsabilityRule& rule) const {
+  std::size_t assignment = 0;
+  for (std::size_t i = 0; i < rule.support.size(); ++i) {
+    assignment |= static_cast<std::size_t>(state.element_up[rule.support[i]]) << i;
   }
-  const bool is = fact.truth[bits] != 0;
-  if (fact.kind == Fact::Kind::end) {
-    joined.usable[fact.row] = is ? 1 : 0;
+  const bool is_true = rule.truth_table[assignment] != 0;
+  if (rule.kind == UsabilityRule::Kind::terminal) {
+    state.terminal_usable[rule.index] = is_true ? 1 : 0;
     return;
   }
-  const Link& link = plan_.links[fact.row];
-  const auto block_of = [&](std::size_t c) {
-    std::int8_t& block = joined.block[static_cast<std::size_t>(plan_.vertex_of[c])];
-    if (block < 0) {
-      block = static_cast<std::int8_t>(new_block(joined));
-      if (plan_.end_of[c] >= 0) {
-        joined.mask[static_cast<std::size_t>(plan_.end_of[c])] |= 1U
-                                                                  << static_cast<unsigned>(block);
+  const Link& link = plan_.links[rule.index];
+  const auto segment_of = [&](std::size_t c) {
+    std::int8_t& segment = state.segment_of_vertex[static_cast<std::size_t>(plan_.vertex_of[c])];
+    if (segment < 0) {
+      segment = static_cast<std::int8_t>(allocate_segment(state));
+      if (plan_.terminal_of[c] >= 0) {
+        state.terminal_segments[static_cast<std::size_t>(plan_.terminal_of[c])] |=
+            1U << static_cast<unsigned>(segment);
       }
     }
-    return static_cast<std::uint32_t>(block);
+    return static_cast<std::uint32_t>(segment);
   };
-  const bool a_forwards = plan_.vertex_of[link.a] >= 0;
-  const bool b_forwards = plan_.vertex_of[link.b] >= 0;
-  if (a_forwards) block_of(link.a);
-  if (b_forwards) block_of(link.b);
-  if (!is) return;
-  const auto attach = [&](std::size_t c, std::uint32_t block) {
-    if (plan_.end_of[c] >= 0) joined.mask[static_cast<std::size_t>(plan_.end_of[c])] |= 1U << block;
+  const bool a_forwards = plan_.vertex_of[link.end_a] >= 0;
+  const bool b_forwards = plan_.vertex_of[link.end_b] >= 0;
+  if (a_forwards) segment_of(link.end_a);
+  if (b_forwards) segment_of(link.end_b);
+  if (!is_true) return;
+  const auto attach = [&](std::size_t c, std::uint32_t segment) {
+    if (plan_.terminal_of[c] >= 0)
+      state.terminal_segments[static_cast<std::size_t>(plan_.terminal_of[c])] |= 1U << segment;
   };
   if (a_forwards && b_forwards) {
-    unite(joined, level, block_of(link.a), block_of(link.b));
+    merge_segments(state, level, segment_of(link.end_a), segment_of(link.end_b));
   } else if (a_forwards) {
-    attach(link.b, block_of(link.a));
+    attach(link.end_b, segment_of(link.end_a));
   } else if (b_forwards) {
-    attach(link.a, block_of(link.b));
+    attach(link.end_a, segment_of(link.end_b));
   } else {
-    const std::uint32_t block = new_block(joined);
-    attach(link.a, block);
-    attach(link.b, block);
+    const std::uint32_t segment = allocate_segment(state);
+    attach(link.end_a, segment);
+    attach(link.end_b, segment);
   }
 }
 
-/// The parts of the network that still matter. If no open link can reach a part, only the ends that
-/// it joins do.
-std::uint32_t Frontier::parts_kept(Joined& joined, std::size_t level, std::uint32_t alive) const {
-  std::array<std::uint64_t, kMostBlocks> members{};
-  for (const std::size_t t : ends_at(level)) {
-    if (plan_.end_known[t] <= level && joined.usable[t] == 0) joined.mask[t] = 0;
-    for (std::uint32_t m = joined.mask[t]; m != 0; m &= m - 1) {
-      members[static_cast<std::size_t>(__builtin_ctz(m))] |= std::uint64_t{1} << (t % 64);
+/// Returns the mask of segments that still matter. A segment that has left the frontier matters
+/// only for the terminals that it connects.
+std::uint32_t FrontierBdd::relevant_segments(State& state, std::size_t level,
+                                             std::uint32_t live_segments) const {
+  std::array<std::uint64_t, kMaxSegments> terminals_in{};
+  for (const std::size_t t : tracked_terminals(level)) {
+    if (plan_.terminal_decided_level[t] <= level && state.terminal_usable[t] == 0)
+      state.terminal_segments[t] = 0;
+    for (std::uint32_t m = state.terminal_segments[t]; m != 0; m &= m - 1) {
+      terminals_in[static_cast<std::size_t>(__builtin_ctz(m))] |= std::uint64_t{1} << (t % 64);
     }
   }
-  std::uint32_t kept = alive;
-  if (plan_.pool) kept |= joined.mask[plan_.pool->client];  // nobody else can reach the rest
-  for (int b = 0; b < kMostBlocks && !plan_.pool; ++b) {
+  std::uint32_t kept = live_segments;
+  // With a pool, only the segments that the client reaches matter.
+  if (plan_.pool) kept |= state.terminal_segments[plan_.pool->client_terminal];
+  for (int b = 0; b < kMaxSegments && !plan_.pool; ++b) {
     const auto i = static_cast<std::size_t>(b);
-    if ((alive >> b & 1U) != 0 || members[i] == 0) continue;
-    if (plan_.end_count <= 64) {
-      if ((members[i] & (members[i] - 1)) == 0) continue;  // one end by itself
-      bool inside = false;  // another part joins all of these, and perhaps more
-      for (int other = 0; other < kMostBlocks && !inside; ++other) {
+    if ((live_segments >> b & 1U) != 0 || terminals_in[i] == 0) continue;
+    if (plan_.terminal_count <= 64) {
+      if ((terminals_in[i] & (terminals_in[i] - 1)) == 0) continue;  // only one terminal
+      bool is_subsumed = false;  // another segment connects all of these terminals
+      for (int other = 0; other < kMaxSegments && !is_subsumed; ++other) {
         const auto k = static_cast<std::size_t>(other);
-        if (other == b || (members[i] & ~members[k]) != 0) continue;
-        inside = members[k] != members[i] || (alive >> other & 1U) != 0 || other < b;
+        if (other == b || (terminals_in[i] & ~terminals_in[k]) != 0) continue;
+        is_subsumed =
+            terminals_in[k] != terminals_in[i] || (live_segments >> other & 1U) != 0 || other < b;
       }
-      if (inside) continue;
+      if (is_subsumed) continue;
     }
     kept |= 1U << b;
   }
   return kept;
 }
 
-/// Forgets what nothing depends on any more, and numbers blocks in the order in which they occur.
-void Frontier::tidy(Joined& joined, std::size_t level) const {
-  std::array<std::int8_t, kMostBlocks> number;
-  number.fill(-1);
-  std::int8_t next = 0;
-  std::uint32_t alive = 0;
-  for (const std::size_t v : plan_.near_vertices[level]) {
-    if (joined.block[v] < 0) continue;
-    if (!plan_.is_live(v, level)) {
-      joined.block[v] = -1;
+/// Drops obsolete data and renumbers the segments, so that equivalent states get the same key.
+void FrontierBdd::canonicalize(State& state, std::size_t level) const {
+  std::array<std::int8_t, kMaxSegments> new_index;
+  new_index.fill(-1);
+  std::int8_t next_index = 0;
+  std::uint32_t live_segments = 0;
+  for (const std::size_t v : plan_.affected_vertices[level]) {
+    if (state.segment_of_vertex[v] < 0) continue;
+    if (!plan_.is_on_frontier(v, level)) {
+      state.segment_of_vertex[v] = -1;
       continue;
     }
-    const auto block = std::size_t{static_cast<std::uint8_t>(joined.block[v])};
-    alive |= 1U << block;
-    if (number[block] < 0) number[block] = next++;
-    joined.block[v] = number[block];
+    const auto segment = std::size_t{static_cast<std::uint8_t>(state.segment_of_vertex[v])};
+    live_segments |= 1U << segment;
+    if (new_index[segment] < 0) new_index[segment] = next_index++;
+    state.segment_of_vertex[v] = new_index[segment];
   }
-  if (plan_.pool) count(joined, level);
-  const std::uint32_t kept = parts_kept(joined, level, alive);
-  std::uint32_t taken = 0;
-  for (const std::size_t t : ends_at(level)) {
+  if (plan_.pool) fold_pool_members(state, level);
+  const std::uint32_t kept = relevant_segments(state, level, live_segments);
+  std::uint32_t in_use = 0;
+  for (const std::size_t t : tracked_terminals(level)) {
     std::uint32_t mask = 0;
-    for (std::uint32_t m = joined.mask[t] & kept; m != 0; m &= m - 1) {
-      const auto block = static_cast<std::size_t>(__builtin_ctz(m));
-      if (number[block] < 0) number[block] = next++;
-      mask |= 1U << static_cast<unsigned>(number[block]);
+    for (std::uint32_t m = state.terminal_segments[t] & kept; m != 0; m &= m - 1) {
+      const auto segment = static_cast<std::size_t>(__builtin_ctz(m));
+      if (new_index[segment] < 0) new_index[segment] = next_index++;
+      mask |= 1U << static_cast<unsigned>(new_index[segment]);
     }
-    joined.mask[t] = mask;
-    taken |= mask;
-    // Nobody asks whether an end is usable that nobody can reach any more.
-    if (mask == 0 && plan_.end_known[t] <= level && plan_.last_link[t] <= level &&
-        plan_.is_linked[t] != 0) {
-      joined.usable[t] = 0;
+    state.terminal_segments[t] = mask;
+    in_use |= mask;
+    // Once a terminal can no longer be reached, whether it is usable is irrelevant.
+    if (mask == 0 && plan_.terminal_decided_level[t] <= level &&
+        plan_.terminal_last_link_level[t] <= level && plan_.terminal_needs_link[t] != 0) {
+      state.terminal_usable[t] = 0;
     }
   }
   if (plan_.pool) {
-    const auto before = std::exchange(joined.votes, {});
-    for (std::size_t b = 0; b < before.size(); ++b) {
-      if (before[b] == 0 || (kept >> b & 1U) == 0) continue;
-      if (number[b] < 0) number[b] = next++;
-      joined.votes[static_cast<std::uint8_t>(number[b])] = before[b];
-      taken |= 1U << static_cast<unsigned>(number[b]);
+    const auto old_votes = std::exchange(state.segment_votes, {});
+    for (std::size_t b = 0; b < old_votes.size(); ++b) {
+      if (old_votes[b] == 0 || (kept >> b & 1U) == 0) continue;
+      if (new_index[b] < 0) new_index[b] = next_index++;
+      state.segment_votes[static_cast<std::uint8_t>(new_index[b])] = old_votes[b];
+      in_use |= 1U << static_cast<unsigned>(new_index[b]);
     }
   }
-  // Which of those that are alike has what does not matter, only how many have.
-  std::vector<std::pair<std::uint32_t, std::uint8_t>> had;
-  for (const std::vector<std::size_t>& ends : plan_.settled[level]) {
-    had.clear();
-    for (const std::size_t t : ends) had.emplace_back(joined.mask[t], joined.usable[t]);
-    std::sort(had.begin(), had.end());
-    for (std::size_t i = 0; i < ends.size(); ++i) {
-      joined.mask[ends[i]] = had[i].first;
-      joined.usable[ends[i]] = had[i].second;
+  // Sort the states of interchangeable terminals, since their order is irrelevant.
+  std::vector<std::pair<std::uint32_t, std::uint8_t>> states;
+  for (const std::vector<std::size_t>& terminals : plan_.interchangeable_terminals[level]) {
+    states.clear();
+    for (const std::size_t t : terminals)
+      states.emplace_back(state.terminal_segments[t], state.terminal_usable[t]);
+    std::sort(states.begin(), states.end());
+    for (std::size_t i = 0; i < terminals.size(); ++i) {
+      state.terminal_segments[terminals[i]] = states[i].first;
+      state.terminal_usable[terminals[i]] = states[i].second;
     }
   }
-  for (const std::size_t v : plan_.live_vertices[level]) {
-    taken |= 1U << static_cast<unsigned>(joined.block[v]);
+  for (const std::size_t v : plan_.frontier_vertices[level]) {
+    in_use |= 1U << static_cast<unsigned>(state.segment_of_vertex[v]);
   }
-  joined.taken = taken;
+  state.segments_in_use = in_use;
 }
 
-/// Members of a pool of which all is known become a number.
-void Frontier::count(Joined& joined, std::size_t level) const {
-  for (const std::size_t t : plan_.pool->counted[level]) {
-    const std::uint32_t mask = std::exchange(joined.mask[t], 0);
-    const bool usable = std::exchange(joined.usable[t], 0) != 0;
+/// Replaces the pool members that are fully decided at `level` by vote counts in their segments.
+void FrontierBdd::fold_pool_members(State& state, std::size_t level) const {
+  for (const std::size_t t : plan_.pool->folded_terminals[level]) {
+    const std::uint32_t mask = std::exchange(state.terminal_segments[t], 0);
+    const bool usable = std::exchange(state.terminal_usable[t], 0) != 0;
     if (usable && mask != 0) {
-      joined.votes[static_cast<std::size_t>(__builtin_ctz(mask))] += plan_.pool->votes[t];
+      state.segment_votes[static_cast<std::size_t>(__builtin_ctz(mask))] += plan_.pool->votes[t];
     }
   }
 }
 
-/// Of a pool: so many are reached at least, and so many at most.
-Frontier::Verdict Frontier::verdict_of_pool(const Joined& joined, std::size_t level,
-                                            std::uint32_t alive) const {
-  const FrontierPlan::Pool& pool = *plan_.pool;
-  const std::uint32_t client = joined.mask[pool.client];
-  const bool client_known = plan_.end_known[pool.client] <= level;
-  const bool client_usable = joined.usable[pool.client] != 0;
-  const bool client_may_join = plan_.last_link[pool.client] > level || (client & alive) != 0;
-  std::size_t least = 0;
-  std::size_t most = client_may_join ? pool.unknown[level] : 0;
-  const auto add = [&](std::uint32_t votes, bool is_there, bool may_join, std::uint32_t parts) {
-    const bool joins = (parts & client) != 0;
-    if (is_there && joins) least += votes;
-    if (joins || (may_join && client_may_join)) most += votes;
+/// Classifies a state by lower and upper bounds on the votes that the client can reach.
+FrontierBdd::Outcome FrontierBdd::classify_pool(const State& state, std::size_t level,
+                                                std::uint32_t live_segments) const {
+  const FrontierPlan::MemberPool& pool = *plan_.pool;
+  const std::uint32_t client_segments = state.terminal_segments[pool.client_terminal];
+  const bool client_known = plan_.terminal_decided_level[pool.client_terminal] <= level;
+  const bool client_usable = state.terminal_usable[pool.client_terminal] != 0;
+  const bool client_may_connect = plan_.terminal_last_link_level[pool.client_terminal] > level ||
+                                  (client_segments & live_segments) != 0;
+  std::size_t min_votes = 0;
+  std::size_t max_votes = client_may_connect ? pool.undecided_votes[level] : 0;
+  const auto add = [&](std::uint32_t votes, bool is_usable, bool may_connect,
+                       std::uint32_t segments) {
+    const bool is_connected = (segments & client_segments) != 0;
+    if (is_usable && is_connected) min_votes += votes;
+    if (is_connected || (may_connect && client_may_connect)) max_votes += votes;
   };
-  for (const std::size_t t : pool.open[level]) {
-    const bool known = plan_.end_known[t] <= level;
-    if (known && joined.usable[t] == 0) continue;
-    const bool may_join = plan_.last_link[t] > level || (joined.mask[t] & alive) != 0;
-    add(pool.votes[t], known, may_join, joined.mask[t]);
+  for (const std::size_t t : pool.tracked_terminals[level]) {
+    const bool is_known = plan_.terminal_decided_level[t] <= level;
+    if (is_known && state.terminal_usable[t] == 0) continue;
+    const bool may_connect = plan_.terminal_last_link_level[t] > level ||
+                             (state.terminal_segments[t] & live_segments) != 0;
+    add(pool.votes[t], is_known, may_connect, state.terminal_segments[t]);
   }
-  for (unsigned b = 0; b < kMostBlocks; ++b) {
-    add(joined.votes[b], true, (alive >> b & 1U) != 0, 1U << b);
+  for (unsigned b = 0; b < kMaxSegments; ++b) {
+    add(state.segment_votes[b], true, (live_segments >> b & 1U) != 0, 1U << b);
   }
-  if (client_known && client_usable && least >= pool.need) return kStands;
-  return (client_known && !client_usable) || most < pool.need ? kDown : kOpen;
+  if (client_known && client_usable && min_votes >= pool.required_votes) return kAvailable;
+  return (client_known && !client_usable) || max_votes < pool.required_votes ? kDown : kUndecided;
 }
 
-/// Whether the service stands, or is down, whatever is still open.
-Frontier::Verdict Frontier::verdict(const Joined& joined, std::size_t level) {
-  std::uint32_t alive = 0;
-  for (const std::size_t v : plan_.live_vertices[level]) {
-    alive |= 1U << static_cast<unsigned>(joined.block[v]);
+/// Returns kAvailable or kDown if the remaining elements cannot change that, else kUndecided.
+FrontierBdd::Outcome FrontierBdd::classify(const State& state, std::size_t level) {
+  std::uint32_t live_segments = 0;
+  for (const std::size_t v : plan_.frontier_vertices[level]) {
+    live_segments |= 1U << static_cast<unsigned>(state.segment_of_vertex[v]);
   }
-  if (plan_.pool) return verdict_of_pool(joined, level, alive);
-  // For each end: its parts, whether it is usable (2: open), whether open links may join it to
-  // more.
-  std::vector<std::uint32_t> what;
-  for (std::size_t t = 0; t < plan_.end_count; ++t) {
-    const bool known = plan_.end_known[t] <= level;
-    const bool may_join = plan_.last_link[t] > level || (joined.mask[t] & alive) != 0;
-    what.push_back(joined.mask[t]);
-    what.push_back((known ? joined.usable[t] : 2U) | (may_join ? 4U : 0U));
+  if (plan_.pool) return classify_pool(state, level, live_segments);
+  // Two words per terminal: its segments; then its usability (0, 1, or 2 for unknown), plus 4 if
+  // undecided links may still connect it.
+  std::vector<std::uint32_t> signature;
+  for (std::size_t t = 0; t < plan_.terminal_count; ++t) {
+    const bool is_known = plan_.terminal_decided_level[t] <= level;
+    const bool may_connect = plan_.terminal_last_link_level[t] > level ||
+                             (state.terminal_segments[t] & live_segments) != 0;
+    signature.push_back(state.terminal_segments[t]);
+    signature.push_back((is_known ? state.terminal_usable[t] : 2U) | (may_connect ? 4U : 0U));
   }
-  const auto known = verdicts_.find(what);
-  if (known != verdicts_.end()) return known->second;
-  std::vector<std::uint8_t> least(plan_.end_count);
-  std::vector<std::uint8_t> most(plan_.end_count);
-  for (std::size_t t = 0; t < plan_.end_count; ++t) {
-    const std::uint32_t usable = what[2 * t + 1] & 3U;
-    least[t] = usable == 1 ? 1 : 0;
-    most[t] = usable != 0 ? 1 : 0;
+  const auto cached = outcome_cache_.find(signature);
+  if (cached != outcome_cache_.end()) return cached->second;
+  std::vector<std::uint8_t> surely_usable(plan_.terminal_count);
+  std::vector<std::uint8_t> possibly_usable(plan_.terminal_count);
+  for (std::size_t t = 0; t < plan_.terminal_count; ++t) {
+    const std::uint32_t usable = signature[2 * t + 1] & 3U;
+    surely_usable[t] = usable == 1 ? 1 : 0;
+    possibly_usable[t] = usable != 0 ? 1 : 0;
   }
-  const auto joins = [&](std::size_t a, std::size_t b) { return (what[2 * a] & what[2 * b]) != 0; };
-  const auto may = [&](std::size_t a, std::size_t b) {
-    return joins(a, b) || ((what[2 * a + 1] & what[2 * b + 1] & 4U) != 0);
+  const auto is_connected = [&](std::size_t a, std::size_t b) {
+    return (signature[2 * a] & signature[2 * b]) != 0;
   };
-  const Verdict result = plan_.success.stands_given(least, joins) ? kStands
-                         : !plan_.success.stands_given(most, may) ? kDown
-                                                                  : kOpen;
-  verdicts_[what] = result;
+  const auto can_connect = [&](std::size_t a, std::size_t b) {
+    return is_connected(a, b) || ((signature[2 * a + 1] & signature[2 * b + 1] & 4U) != 0);
+  };
+  const Outcome result = plan_.function.is_available_given(surely_usable, is_connected) ? kAvailable
+                         : !plan_.function.is_available_given(possibly_usable, can_connect)
+                             ? kDown
+                             : kUndecided;
+  outcome_cache_[signature] = result;
   return result;
 }
 
-/// Keeps the likeliest nodes of a level; what leads to the others leads nowhere, and is added up.
-void give_up(std::size_t most, std::size_t key_bytes, KeyTable& next, std::vector<double>& to,
-             std::vector<DiagramNode>& before, double& given_up) {
-  std::vector<std::uint32_t> by_weight(next.size());
-  std::iota(by_weight.begin(), by_weight.end(), 0U);
-  std::nth_element(by_weight.begin(), by_weight.begin() + static_cast<std::ptrdiff_t>(most),
-                   by_weight.end(),
-                   [&](std::uint32_t a, std::uint32_t b) { return to[a] > to[b]; });
-  std::vector<std::uint32_t> renamed(next.size(), kGivenUp);
+/// Keeps the `keep_count` most probable nodes of a level, and redirects the rest to kPrunedLeaf.
+void prune_level(std::size_t keep_count, std::size_t key_bytes, KeyTable& table,
+                 std::vector<double>& node_mass, std::vector<BddNode>& parents,
+                 double& pruned_mass) {
+  std::vector<std::uint32_t> by_mass(table.size());
+  std::iota(by_mass.begin(), by_mass.end(), 0U);
+  std::nth_element(by_mass.begin(), by_mass.begin() + static_cast<std::ptrdiff_t>(keep_count),
+                   by_mass.end(),
+                   [&](std::uint32_t a, std::uint32_t b) { return node_mass[a] > node_mass[b]; });
+  std::vector<std::uint32_t> new_id(table.size(), kPrunedLeaf);
   KeyTable kept(key_bytes);
-  std::vector<double> kept_weight;
-  by_weight.resize(most);
-  std::sort(by_weight.begin(), by_weight.end());
-  for (const std::uint32_t i : by_weight) {
-    renamed[i] = kept.number_of(next.key(i));
-    kept_weight.push_back(to[i]);
+  std::vector<double> kept_mass;
+  by_mass.resize(keep_count);
+  std::sort(by_mass.begin(), by_mass.end());
+  for (const std::uint32_t i : by_mass) {
+    new_id[i] = kept.find_or_add(table.key(i));
+    kept_mass.push_back(node_mass[i]);
   }
-  for (std::uint32_t i = 0; i < renamed.size(); ++i) {
-    if (renamed[i] == kGivenUp) given_up += to[i];
+  for (std::uint32_t i = 0; i < new_id.size(); ++i) {
+    if (new_id[i] == kPrunedLeaf) pruned_mass += node_mass[i];
   }
-  for (DiagramNode& node : before) {
-    if (node.if_down < kGivenUp) node.if_down = renamed[node.if_down];
-    if (node.if_up < kGivenUp) node.if_up = renamed[node.if_up];
+  for (BddNode& node : parents) {
+    if (node.if_down < kPrunedLeaf) node.if_down = new_id[node.if_down];
+    if (node.if_up < kPrunedLeaf) node.if_up = new_id[node.if_up];
   }
-  next = std::move(kept);
-  to = std::move(kept_weight);
+  table = std::move(kept);
+  node_mass = std::move(kept_mass);
 }
 
-/// What a diagram of one node says: down or not, whatever fails.
-DiagramAnswer decided(std::size_t elements, double down) {
-  DiagramAnswer answer;
-  answer.down_low = answer.down_high = down;
-  answer.birnbaum.assign(elements, 0.0);
-  answer.down_if_up.assign(elements, down);
-  answer.down_if_down.assign(elements, down);
-  return answer;
+/// Returns the result for a service whose state does not depend on any element.
+BddResult constant_result(std::size_t element_count, double unavailability) {
+  BddResult result;
+  result.unavailability_low = result.unavailability_high = unavailability;
+  result.birnbaum.assign(element_count, 0.0);
+  result.unavailability_if_up.assign(element_count, unavailability);
+  result.unavailability_if_down.assign(element_count, unavailability);
+  return result;
 }
 
-/// Where it leads to; after that nothing is known of any end.
-std::uint32_t Frontier::target(Joined& joined, std::size_t level, KeyTable& table,
-                               std::vector<std::uint8_t>& key) {
-  tidy(joined, level);
-  const Verdict said = verdict(joined, level);
-  for (const std::size_t t : ends_at(level)) {
-    if (plan_.end_known[t] > level) joined.usable[t] = 0;
+/// Returns the node or leaf for `state` at `level`. Clears the terminals and vertices of `state`.
+std::uint32_t FrontierBdd::find_or_add_node(State& state, std::size_t level, KeyTable& table,
+                                            std::vector<std::uint8_t>& key) {
+  canonicalize(state, level);
+  const Outcome outcome = classify(state, level);
+  for (const std::size_t t : tracked_terminals(level)) {
+    if (plan_.terminal_decided_level[t] > level) state.terminal_usable[t] = 0;
   }
-  if (said == kOpen) encode(joined, level, key.data());
-  for (const std::size_t t : ends_at(level)) joined.mask[t] = joined.usable[t] = 0;
-  for (const std::size_t v : plan_.live_vertices[level]) joined.block[v] = -1;
-  if (said != kOpen) return said == kStands ? kToStands : kToDown;
-  return table.number_of(key.data());
+  if (outcome == kUndecided) encode(state, level, key.data());
+  for (const std::size_t t : tracked_terminals(level))
+    state.terminal_segments[t] = state.terminal_usable[t] = 0;
+  for (const std::size_t v : plan_.frontier_vertices[level]) state.segment_of_vertex[v] = -1;
+  if (outcome != kUndecided) return outcome == kAvailable ? kAvailableLeaf : kDownLeaf;
+  return table.find_or_add(key.data());
 }
 
-DiagramAnswer Frontier::run(const std::vector<double>& down, const DiagramLimits& limits,
-                            const std::function<void(double)>& progress) {
-  const std::size_t n = plan_.order.size();
-  const std::size_t most_per_level =
-      std::max<std::size_t>(16, 8 * limits.nodes / std::max<std::size_t>(1, n));
-  // All that is left out together is below the last digit.
-  const double least = 1e-24 * limits.down_at_least;
-  Joined joined{std::vector<std::uint8_t>(n, 1), std::vector<std::int8_t>(plan_.vertex_count, -1),
-                std::vector<std::uint32_t>(plan_.end_count, 0),
-                std::vector<std::uint8_t>(plan_.end_count, 0)};
-  for (const std::size_t f : plan_.at_start) learn(joined, 0, plan_.facts[f]);
-  std::vector<std::vector<DiagramNode>> nodes(n);
-  std::vector<std::vector<double>> forward(n + 1);
+BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
+                                const BddLimits& limits,
+                                const std::function<void(double)>& progress) {
+  const std::size_t n = plan_.variable_order.size();
+  const std::size_t max_per_level =
+      std::max<std::size_t>(16, 8 * limits.max_nodes / std::max<std::size_t>(1, n));
+  // Prune nodes with less probability mass: even their sum cannot affect the last digit.
+  const double min_mass = 1e-24 * limits.known_lower_bound;
+  State state{std::vector<std::uint8_t>(n, 1), std::vector<std::int8_t>(plan_.vertex_count, -1),
+              std::vector<std::uint32_t>(plan_.terminal_count, 0),
+              std::vector<std::uint8_t>(plan_.terminal_count, 0)};
+  for (const std::size_t f : plan_.initial_rules) apply_rule(state, 0, plan_.rules[f]);
+  std::vector<std::vector<BddNode>> nodes(n);
+  std::vector<std::vector<double>> node_mass(n + 1);
   std::vector<std::uint8_t> key(std::max<std::size_t>(1, key_bytes(0)));
   KeyTable table(key_bytes(0));
-  const std::uint32_t root = target(joined, 0, table, key);
-  DiagramAnswer answer = decided(n, root == kToDown ? 1.0 : 0.0);
-  if (root >= kGivenUp) return answer;
-  forward[0] = {1.0};
-  std::vector<double> down_before(n + 1, 0.0);   // already down
-  std::vector<double> given_before(n + 1, 0.0);  // already given up
+  const std::uint32_t root = find_or_add_node(state, 0, table, key);
+  BddResult result = constant_result(n, root == kDownLeaf ? 1.0 : 0.0);
+  if (root >= kPrunedLeaf) return result;
+  node_mass[0] = {1.0};
+  std::vector<double> down_by_level(n + 1, 0.0);  // P(kDownLeaf) so far
+  std::vector<double> pruned_mass(n + 1, 0.0);    // P(kPrunedLeaf) so far, by level
   for (std::size_t level = 0; level < n; ++level) {
-    stop_if(limits.interrupted);
-    const double q = down[plan_.order[level]];
-    KeyTable next(key_bytes(level + 1));
-    verdicts_.clear();
+    throw_if_interrupted(limits.interrupted);
+    const double q = down_probability[plan_.variable_order[level]];
+    KeyTable next_table(key_bytes(level + 1));
+    outcome_cache_.clear();
     key.resize(std::max<std::size_t>(1, key_bytes(level + 1)));
-    std::vector<double>& to = forward[level + 1];
-    down_before[level + 1] = down_before[level];
-    given_before[level + 1] = given_before[level];
+    std::vector<double>& next_mass = node_mass[level + 1];
+    down_by_level[level + 1] = down_by_level[level];
+    pruned_mass[level + 1] = pruned_mass[level];
     nodes[level].resize(table.size());
     for (std::uint32_t i = 0; i < table.size(); ++i) {
       for (const bool up : {false, true}) {
-        decode(table.key(i), level, joined);
-        joined.bits[level] = up ? 1 : 0;
-        for (const std::size_t f : plan_.facts_at[level]) {
-          learn(joined, level + 1, plan_.facts[f]);
+        decode(table.key(i), level, state);
+        state.element_up[level] = up ? 1 : 0;
+        for (const std::size_t f : plan_.rules_by_position[level]) {
+          apply_rule(state, level + 1, plan_.rules[f]);
         }
-        const std::uint32_t there = target(joined, level + 1, next, key);
-        (up ? nodes[level][i].if_up : nodes[level][i].if_down) = there;
-        const double p = forward[level][i] * (up ? 1.0 - q : q);
-        if (there == kToDown) {
-          down_before[level + 1] += p;
-        } else if (there < kGivenUp) {
-          if (to.size() <= there) to.resize(there + 1, 0.0);
-          to[there] += p;
+        const std::uint32_t child = find_or_add_node(state, level + 1, next_table, key);
+        (up ? nodes[level][i].if_up : nodes[level][i].if_down) = child;
+        const double p = node_mass[level][i] * (up ? 1.0 - q : q);
+        if (child == kDownLeaf) {
+          down_by_level[level + 1] += p;
+        } else if (child < kPrunedLeaf) {
+          if (next_mass.size() <= child) next_mass.resize(child + 1, 0.0);
+          next_mass[child] += p;
         }
       }
     }
-    to.resize(next.size(), 0.0);
-    const auto likely =
-        std::count_if(to.begin(), to.end(), [&](double weight) { return weight >= least; });
-    const std::size_t most = std::min(static_cast<std::size_t>(likely), most_per_level);
-    if (next.size() > most) {
-      give_up(most, key_bytes(level + 1), next, to, nodes[level], given_before[level + 1]);
+    next_mass.resize(next_table.size(), 0.0);
+    const auto significant = std::count_if(next_mass.begin(), next_mass.end(),
+                                           [&](double mass) { return mass >= min_mass; });
+    const std::size_t keep_count = std::min(static_cast<std::size_t>(significant), max_per_level);
+    if (next_table.size() > keep_count) {
+      prune_level(keep_count, key_bytes(level + 1), next_table, next_mass, nodes[level],
+                  pruned_mass[level + 1]);
     }
-    answer.nodes += nodes[level].size();
-    table = std::move(next);
+    result.node_count += nodes[level].size();
+    table = std::move(next_table);
     if (progress) progress(static_cast<double>(level + 1) / static_cast<double>(n));
   }
   CHECK(table.size() == 0, "{} states are open though all is known", table.size());
-  answer.down_low = down_before[n];
-  answer.down_high = down_before[n] + given_before[n];
-  find_importance(down, nodes, forward, down_before, answer);
-  return answer;
+  result.unavailability_low = down_by_level[n];
+  result.unavailability_high = down_by_level[n] + pruned_mass[n];
+  compute_importance(down_probability, nodes, node_mass, down_by_level, result);
+  return result;
 }
 
-void Frontier::find_importance(const std::vector<double>& down,
-                               const std::vector<std::vector<DiagramNode>>& nodes,
-                               const std::vector<std::vector<double>>& forward,
-                               const std::vector<double>& down_before,
-                               DiagramAnswer& answer) const {
-  // Backwards: the probability to be down from each node.
-  std::vector<double> below;
-  for (std::size_t level = plan_.order.size(); level-- > 0;) {
-    const double q = down[plan_.order[level]];
-    std::vector<double> here(nodes[level].size());
-    const auto down_from = [&](std::uint32_t to) {
-      return to == kToDown ? 1.0 : to >= kGivenUp ? 0.0 : below[to];
+void FrontierBdd::compute_importance(const std::vector<double>& down_probability,
+                                     const std::vector<std::vector<BddNode>>& nodes,
+                                     const std::vector<std::vector<double>>& node_mass,
+                                     const std::vector<double>& down_by_level,
+                                     BddResult& result) const {
+  // Backward pass: computes P(service down) from each node, starting at the last level.
+  std::vector<double> next_level_down;
+  for (std::size_t level = plan_.variable_order.size(); level-- > 0;) {
+    const double q = down_probability[plan_.variable_order[level]];
+    std::vector<double> level_down(nodes[level].size());
+    const auto down_from = [&](std::uint32_t child) {
+      return child == kDownLeaf ? 1.0 : child >= kPrunedLeaf ? 0.0 : next_level_down[child];
     };
-    double if_down = down_before[level];
-    double if_up = down_before[level];
-    for (std::size_t i = 0; i < here.size(); ++i) {
+    double if_down = down_by_level[level];
+    double if_up = down_by_level[level];
+    for (std::size_t i = 0; i < level_down.size(); ++i) {
       const double a = down_from(nodes[level][i].if_down);
       const double b = down_from(nodes[level][i].if_up);
-      here[i] = q * a + (1.0 - q) * b;
-      if_down += forward[level][i] * a;
-      if_up += forward[level][i] * b;
+      level_down[i] = q * a + (1.0 - q) * b;
+      if_down += node_mass[level][i] * a;
+      if_up += node_mass[level][i] * b;
     }
-    answer.down_if_down[level] = if_down;
-    answer.down_if_up[level] = if_up;
-    answer.birnbaum[level] = if_down - if_up;
-    below = std::move(here);
+    result.unavailability_if_down[level] = if_down;
+    result.unavailability_if_up[level] = if_up;
+    result.birnbaum[level] = if_down - if_up;
+    next_level_down = std::move(level_down);
   }
 }
 
 }  // namespace
 
-DiagramAnswer with_links(const Success& success, const std::vector<std::size_t>& elements,
-                         const std::vector<double>& down, const DiagramLimits& limits,
-                         const std::function<void(double)>& progress) {
-  Frontier frontier(success, elements);
-  DiagramAnswer by_order = frontier.run(down, limits, progress);
-  // From the order of the walk to that of `elements`; what the walk does not meet does not matter.
-  std::map<std::size_t, std::size_t> at;
-  for (std::size_t i = 0; i < frontier.order().size(); ++i) at[frontier.order()[i]] = i;
-  DiagramAnswer answer = by_order;
-  answer.birnbaum.clear();
-  answer.down_if_up.clear();
-  answer.down_if_down.clear();
+BddResult evaluate_frontier_bdd(const StructureFunction& function,
+                                const std::vector<std::size_t>& elements,
+                                const std::vector<double>& down_probability,
+                                const BddLimits& limits,
+                                const std::function<void(double)>& progress) {
+  FrontierBdd bdd(function, elements);
+  BddResult in_bdd_order = bdd.evaluate(down_probability, limits, progress);
+  // Reorder the results to match `elements`. An element that is not in the BDD has no effect.
+  std::map<std::size_t, std::size_t> level_of;
+  for (std::size_t i = 0; i < bdd.variable_order().size(); ++i)
+    level_of[bdd.variable_order()[i]] = i;
+  BddResult result = in_bdd_order;
+  result.birnbaum.clear();
+  result.unavailability_if_up.clear();
+  result.unavailability_if_down.clear();
   for (const std::size_t e : elements) {
-    const auto found = at.find(e);
-    const bool met = found != at.end();
-    answer.birnbaum.push_back(met ? by_order.birnbaum[found->second] : 0.0);
-    answer.down_if_up.push_back(met ? by_order.down_if_up[found->second] : by_order.down_low);
-    answer.down_if_down.push_back(met ? by_order.down_if_down[found->second] : by_order.down_low);
+    const auto found = level_of.find(e);
+    const bool is_in_bdd = found != level_of.end();
+    result.birnbaum.push_back(is_in_bdd ? in_bdd_order.birnbaum[found->second] : 0.0);
+    result.unavailability_if_up.push_back(is_in_bdd
+                                              ? in_bdd_order.unavailability_if_up[found->second]
+                                              : in_bdd_order.unavailability_low);
+    result.unavailability_if_down.push_back(is_in_bdd
+                                                ? in_bdd_order.unavailability_if_down[found->second]
+                                                : in_bdd_order.unavailability_low);
   }
-  return answer;
+  return result;
 }
 
 }  // namespace nines

@@ -1,16 +1,18 @@
-// The decision diagram of a network: states at the frontier of what has been decided.
+// Builds the BDD of a topology with a network by the frontier method.
 #pragma once
 
 #include <functional>
 #include <vector>
 
-#include "topologies/structure/diagram.hpp"
+#include "topologies/structure/bdd.hpp"
 
 namespace nines {
 
-/// See `diagram`, for topologies with links.
-DiagramAnswer with_links(const Success& success, const std::vector<std::size_t>& elements,
-                         const std::vector<double>& down, const DiagramLimits& limits,
-                         const std::function<void(double)>& progress);
+/// Implements `evaluate_bdd` for topologies that have links.
+BddResult evaluate_frontier_bdd(const StructureFunction& function,
+                                const std::vector<std::size_t>& elements,
+                                const std::vector<double>& down_probability,
+                                const BddLimits& limits,
+                                const std::function<void(double)>& progress);
 
 }  // namespace nines

@@ -8,14 +8,15 @@
 
 namespace nines {
 
-std::string text_of(const std::vector<std::size_t>& components) {
+std::string signature_of(const std::vector<std::size_t>& components) {
   return fmt::format("{}", fmt::join(components, ","));
 }
 
-std::string text_of(const std::vector<Clause>& clauses) {
+std::string signature_of(const std::vector<AnyOfDependency>& clauses) {
   std::string text;
-  for (const Clause& clause : clauses) {
-    for (const Ref ref : clause) text += fmt::format("{}{} ", ref.group ? 'g' : 'c', ref.index);
+  for (const AnyOfDependency& clause : clauses) {
+    for (const EntityRef ref : clause)
+      text += fmt::format("{}{} ", ref.is_group ? 'g' : 'c', ref.index);
     text += ";";
   }
   return text;
@@ -23,73 +24,77 @@ std::string text_of(const std::vector<Clause>& clauses) {
 
 namespace {
 
-/// Those that something names alone.
-std::vector<bool> named_alone(const Topology& topology) {
-  std::vector<bool> named(topology.components.size(), false);
-  const auto mark = [&](const std::vector<Clause>& clauses) {
-    for (const Clause& clause : clauses) {
-      for (const Ref ref : clause) {
-        if (!ref.group) named[ref.index] = true;
+/// Flags the components that are referenced individually, which makes them not interchangeable.
+std::vector<bool> find_individually_referenced(const Topology& topology) {
+  std::vector<bool> is_referenced(topology.components.size(), false);
+  const auto mark = [&](const std::vector<AnyOfDependency>& clauses) {
+    for (const AnyOfDependency& clause : clauses) {
+      for (const EntityRef ref : clause) {
+        if (!ref.is_group) is_referenced[ref.index] = true;
       }
     }
   };
   for (const TopologyComponent& component : topology.components) {
-    mark(component.needs);
-    for (const std::size_t host : component.hosts) named[host] = true;
-    if (component.feeds) named[*component.feeds] = true;
-    if (component.fed_from) named[*component.fed_from] = true;
-    if (component.is(Part::client) || component.is(Part::domain)) {
-      named[static_cast<std::size_t>(&component - topology.components.data())] = true;
+    mark(component.dependencies);
+    for (const std::size_t host : component.hosts) is_referenced[host] = true;
+    if (component.stream_target) is_referenced[*component.stream_target] = true;
+    if (component.stream_source) is_referenced[*component.stream_source] = true;
+    if (component.has_network_role(NetworkRole::client) ||
+        component.has_network_role(NetworkRole::domain)) {
+      is_referenced[static_cast<std::size_t>(&component - topology.components.data())] = true;
     }
   }
   for (const TopologyGroup& group : topology.groups) {
-    mark(group.needs);
-    if (group.witness) named[*group.witness] = true;
+    mark(group.dependencies);
+    if (group.witness) is_referenced[*group.witness] = true;
   }
-  for (const TopologyService& service : topology.services) mark(service.needs);
-  return named;
+  for (const TopologyService& service : topology.services) mark(service.dependencies);
+  return is_referenced;
 }
 
-std::vector<std::size_t> roles_of(const Topology& topology) {
+std::vector<std::size_t> compute_symmetry_classes(const Topology& topology) {
   const std::size_t n = topology.components.size();
   std::vector<std::string> memberships(n);
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
-    const bool mixed = group.shard && group.shard->mixed;
-    if (mixed && group.shard->number > 0) continue;  // they are one
-    const std::vector<Ref>& members = mixed ? group.shard->mixed->members : group.members;
-    const std::vector<int> votes = votes_of(group.settings, members.size());
-    const std::vector<int>& counts = group.structure.counts;
+    const bool mixes_keys = group.shard && group.shard->key_placement;
+    if (mixes_keys && group.shard->index > 0) continue;  // shard 0 already covers all members
+    const std::vector<EntityRef>& members =
+        mixes_keys ? group.shard->key_placement->members : group.members;
+    const std::vector<int> votes = member_votes(group.settings, members.size());
+    const std::vector<int>& counts = group.structure.counts_for_writes;
     if (group.witness) memberships[*group.witness] += fmt::format(" w{}", g);
     for (std::size_t m = 0; m < members.size(); ++m) {
-      const Ref ref = members[m];
-      if (!ref.group) memberships[ref.index] += fmt::format(" g{}x{}", g, votes[m]);
+      const EntityRef ref = members[m];
+      if (!ref.is_group) memberships[ref.index] += fmt::format(" g{}x{}", g, votes[m]);
       if (!counts.empty() && counts[m] == 0) memberships[ref.index] += " not counted";
     }
   }
-  const std::vector<bool> named = named_alone(topology);
-  std::map<std::string, std::size_t> numbers;
-  std::vector<std::size_t> roles;
+  const std::vector<bool> is_referenced = find_individually_referenced(topology);
+  std::map<std::string, std::size_t> class_by_signature;
+  std::vector<std::size_t> classes;
   for (std::size_t c = 0; c < n; ++c) {
     const TopologyComponent& component = topology.components[c];
-    std::string modes;  // a strike takes down those that have its mode
-    for (const Entry& mode : component.failures()) modes += mode.name.name + ",";
-    const std::string role =
-        named[c] ? fmt::format("{}", c)
-                 : fmt::format("{} {} d{} n{} h{} {}{} {}", static_cast<int>(component.kind->part),
-                               component.settings->truth("forwards"), text_of(component.domains),
-                               text_of(component.needs), text_of(component.hosts),
-                               component.first_host, memberships[c], modes);
-    roles.push_back(numbers.emplace(role, numbers.size()).first->second);
+    std::string mode_names;  // a common-cause failure selects its victims by mode name
+    for (const TableEntry& mode : component.failure_modes()) mode_names += mode.name.name + ",";
+    const std::string signature =
+        is_referenced[c]
+            ? fmt::format("{}", c)
+            : fmt::format("{} {} d{} n{} h{} {}{} {}", static_cast<int>(component.kind->role),
+                          component.settings->boolean("forwards"), signature_of(component.domains),
+                          signature_of(component.dependencies), signature_of(component.hosts),
+                          component.initial_host, memberships[c], mode_names);
+    classes.push_back(
+        class_by_signature.emplace(signature, class_by_signature.size()).first->second);
   }
-  return roles;
+  return classes;
 }
 
-std::set<std::size_t> failing_on_demand(const Topology& topology) {
+std::set<std::size_t> find_members_failing_on_demand(const Topology& topology) {
   std::set<std::size_t> members;
   for (const TopologyGroup& group : topology.groups) {
     if (group.settings.number_or("fails_on_demand", 0.0) == 0.0) continue;
-    for (const std::size_t c : group.components()) members.insert(c);
+    for (const std::size_t c : group.component_members()) members.insert(c);
   }
   return members;
 }
@@ -97,15 +102,16 @@ std::set<std::size_t> failing_on_demand(const Topology& topology) {
 }  // namespace
 
 Wiring::Wiring(const Topology& topology)
-    : networked(topology.networked()),
-      links_of(topology.components.size()),
-      members_of(topology.members_by_domain()),
-      roles(roles_of(topology)),
-      fail_on_demand(failing_on_demand(topology)) {
+    : has_links(topology.has_links()),
+      links_by_component(topology.components.size()),
+      members_by_domain(topology.members_by_domain()),
+      symmetry_class(compute_symmetry_classes(topology)),
+      fails_on_demand(find_members_failing_on_demand(topology)) {
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    for (const std::size_t end : component.between) links_of[end].push_back(c);
-    if (component.is(Part::link) || component.forwards) carriers.push_back(c);
+    for (const std::size_t end : component.link_ends) links_by_component[end].push_back(c);
+    if (component.has_network_role(NetworkRole::link) || component.forwards_traffic)
+      carriers.push_back(c);
   }
 }
 

@@ -1,4 +1,4 @@
-// What is wired to what, as all services of a topology find it: made once for them.
+// Lookup tables of a topology's connections, built once and shared by the analyses of its services.
 #pragma once
 
 #include <map>
@@ -14,22 +14,21 @@ namespace nines {
 struct Wiring {
   explicit Wiring(const Topology& topology);
 
-  bool networked = false;
-  std::vector<std::vector<std::size_t>> links_of;              ///< by component
-  std::vector<std::size_t> carriers;                           ///< links, and what forwards
-  std::map<std::size_t, std::vector<std::size_t>> members_of;  ///< by domain
-  /// By component: equal numbers for those that may change places, links aside. They are of one
-  /// sort, stand in the same domains, need the same and are members of the same groups with as many
-  /// votes; nothing names them alone. Laws do not matter here: whether a service stands is asked,
-  /// not how likely.
-  std::vector<std::size_t> roles;
-  std::set<std::size_t> fail_on_demand;  ///< members of groups in which a takeover may fail
+  bool has_links = false;
+  std::vector<std::vector<std::size_t>> links_by_component;
+  std::vector<std::size_t> carriers;  ///< links and forwarders
+  std::map<std::size_t, std::vector<std::size_t>> members_by_domain;
+  /// By component: equal numbers mark components that are interchangeable, apart from their links.
+  /// They have the same kind, domains, dependencies, groups and votes, and are not referenced
+  /// individually. Distributions are ignored, since the structure function does not use them.
+  std::vector<std::size_t> symmetry_class;
+  std::set<std::size_t> fails_on_demand;  ///< members of groups whose failover can fail
 };
 
 using WiringPtr = std::shared_ptr<const Wiring>;
 
-/// Equal texts, equal components and needs.
-std::string text_of(const std::vector<std::size_t>& components);
-std::string text_of(const std::vector<Clause>& clauses);
+/// Returns a string that is equal for equal lists of components, or of dependency clauses.
+std::string signature_of(const std::vector<std::size_t>& components);
+std::string signature_of(const std::vector<AnyOfDependency>& clauses);
 
 }  // namespace nines

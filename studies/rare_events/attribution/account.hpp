@@ -1,7 +1,7 @@
-// The accounts of a trunk and its branches. Each harm has one owner, so nothing is counted twice.
-// Harm that takes several impaired parts belongs to the oldest of them, and is counted in the
-// branches that are split off at its onset. Other harm belongs to an episode (episodes.hpp) or to
-// the trunk.
+// Weighted totals of the harm (downtime, failed requests, lost data) in a trunk and its branches.
+// Each harm has one owner, so nothing is counted twice. Harm that takes several impaired parts
+// belongs to the oldest of them, and is counted in the branches split off at its onset (the moment
+// it became impaired). Other harm belongs to an episode (episodes.hpp) or to the trunk.
 #pragma once
 
 #include <array>
@@ -16,126 +16,128 @@
 
 namespace nines {
 
-/// Numbers the kinds of harm, by service and by group.
-struct Harms {
-  std::size_t services = 0;
-  std::size_t groups = 0;
-  explicit Harms(const System& system)
-      : services(system.services.size()), groups(system.groups.size()) {}
+/// Assigns a dense index to each kind of harm of each service and group.
+struct HarmIndex {
+  std::size_t service_count = 0;
+  std::size_t group_count = 0;
+  explicit HarmIndex(const System& system)
+      : service_count(system.services.size()), group_count(system.groups.size()) {}
 
   static std::size_t downtime(std::size_t service) { return service; }
-  std::size_t failed_requests(std::size_t service) const { return services + service; }
-  std::size_t lost_writes(std::size_t group) const { return 2 * services + group; }
-  std::size_t data_loss(std::size_t group) const { return 2 * services + groups + group; }
-  std::size_t crowding() const { return 2 * (services + groups); }  ///< see Crowding
+  std::size_t failed_requests(std::size_t service) const { return service_count + service; }
+  std::size_t lost_writes(std::size_t group) const { return 2 * service_count + group; }
+  std::size_t data_loss(std::size_t group) const { return 2 * service_count + group_count + group; }
+  std::size_t crowding() const { return 2 * (service_count + group_count); }  ///< see crowding.hpp
   std::size_t count() const { return crowding() + 1; }
-  bool is_downtime(std::size_t harm) const { return harm < services; }
+  bool is_downtime(std::size_t harm) const { return harm < service_count; }
 };
 
-/// One outage or loss, for a histogram.
+/// The duration of one outage or the size of one loss, with its importance-sampling weight.
 struct WeightedValue {
   double value;
   double weight;
-  bool cut_off = false;  ///< by the horizon
+  bool is_censored = false;  ///< the outage was still in progress at the horizon
 };
 
-/// What a trunk and its branches have counted for one service. All sums are weighted.
+/// Weighted totals of one service, summed over a trunk and its branches.
 struct ServiceTotals {
   double outages = 0.0;
-  double first_outages = 0.0;  ///< of their run: the mean is the probability of any outage
-  double in_hours_s = 0.0;     ///< downtime in service hours
-  double priced_s = 0.0;       ///< downtime in the priced hours of the service
-  double unlisted_s = 0.0;     ///< downtime by failure sets that are not in the plan
-  double degraded_s = 0.0;     ///< time in which the service is up and fails requests
-  std::map<std::uint32_t, double> by_cause;         ///< downtime; see Causes
-  std::map<std::uint32_t, double> by_work;          ///< downtime, by `WorkState`
-  std::map<std::uint32_t, double> failed_by_cause;  ///< requests
-  KeptDown::Times by_set;
-  std::vector<WeightedValue> lengths_s;
+  double first_outages = 0.0;  ///< first outages of a run; the mean is P(at least one outage)
+  double service_hours_downtime_s = 0.0;
+  double priced_downtime_s = 0.0;
+  double unlisted_downtime_s = 0.0;  ///< caused by failure sets that are not in the plan
+  double degraded_time_s = 0.0;      ///< time in which the service is up but fails requests
+  std::map<std::uint32_t, double> downtime_by_cause;  ///< keyed by the cause ids of `CauseFinder`
+  std::map<std::uint32_t, double> downtime_by_crew_phase;
+  std::map<std::uint32_t, double> failed_requests_by_cause;
+  CutSetTracker::DowntimeByCutSet downtime_by_cut_set;
+  std::vector<WeightedValue> outage_durations_s;
 };
 
-/// The losses of one group, in the same order.
+/// The losses of one group. Both vectors have one entry per loss, in the same order.
 struct GroupTotals {
-  std::vector<WeightedValue> writes;
-  std::vector<WeightedValue> reach_s;  ///< the recovery points
+  std::vector<WeightedValue> lost_writes;
+  std::vector<WeightedValue> recovery_points_s;
 };
 
-/// The delays that take a service down after one failure or none, such as a failover: pairs of a
-/// service and a cut that names no component. Other delays, such as a lost quorum, take several.
-using UsualWaits = std::set<std::pair<std::size_t, CutSet>>;
+/// The delays, such as a failover, that take a service down after at most one failure. Each entry
+/// is a service and a cut set that names no component. Others, such as a lost quorum, take several.
+using SingleFailureDelays = std::set<std::pair<std::size_t, CutSet>>;
 
-inline constexpr std::size_t kObjectives = 4;  ///< values of `Objective`
+inline constexpr std::size_t kObjectiveCount = 4;  ///< number of enumerators of `Objective`
 
-/// The harm of one kind that one branch has counted.
+/// The total of one kind of harm that one branch has counted.
 struct BranchHarm {
   std::size_t harm = 0;
   double amount = 0.0;
-  double weighted = 0.0;
+  double weighted_amount = 0.0;
 };
 
-struct Account;
+struct HarmAccount;
 
-/// What a trunk and its branches share. Each thread has its own.
-struct Ledger {
-  /// `sources` and `rules` must outlive it. `rules` is null in a search for failure sets.
-  Ledger(const System& of, const SourceList& all_sources, const EpisodeRules* episode_rules,
-         const Questions& asked);
-  /// Call before each run.
+/// The harm totals and lookup tables that a trunk shares with its branches. One per thread.
+struct HarmLedger {
+  /// The arguments must outlive the ledger. `episode_rules` is null in a search for failure sets.
+  HarmLedger(const System& measured_system, const RandomSourceList& all_sources,
+             const EpisodeRules* episode_rules, const MeasureOptions& options);
+  /// Resets the totals. Call it before each run.
   void clear();
-  void count(std::size_t harm, const Account& account, double amount);
-  /// Returns the impaired members of the group that has most of them, in ascending order.
+  void add_harm(std::size_t harm, const HarmAccount& account, double amount);
+  /// Returns the impaired members of the group with the most impaired members, in ascending order.
   CutSet largest_impaired_group(const ImpairedParts& impaired) const;
-  /// Adds the surges that are under way to `parts`, unless these do that harm without a surge.
+  /// Adds the active load surges to `parts`, unless `parts` is known to do `harm` without them.
   void add_surges(std::size_t harm, const ImpairedParts& impaired, CutSet& parts) const;
 
   const System& system;
-  const SourceList& sources;
+  const RandomSourceList& sources;
   const EpisodeRules* rules;
-  const Questions& questions;
-  Harms harms;
-  Cuts cuts;
-  Causes causes;
-  Cuts owners;  ///< here a component without its data counts as down, though it runs
-  /// In a search or a pilot run: called with the parts, in ascending order, that have done a harm.
-  std::function<void(std::size_t harm, const CutSet&)> found;
-  /// Whether branches force this failure set. Empty in a search.
-  std::function<bool(const CutSet&)> is_listed;
-  /// Whether these parts, or some of them, are known to do that harm.
-  std::function<bool(std::size_t harm, const CutSet&)> is_known;
+  const MeasureOptions& measure_options;
+  HarmIndex harm_index;
+  CutFinder cut_finder;
+  CauseFinder cause_finder;
+  CutFinder owner_cut_finder;  ///< treats a running component that is missing data as down
+  /// Called with the sorted parts that have caused a harm. Set only in a search or a pilot run.
+  std::function<void(std::size_t harm, const CutSet&)> on_set_found;
+  /// Returns whether the branch plan lists this failure set. Unset in a search.
+  std::function<bool(const CutSet&)> is_planned_set;
+  /// Returns whether the given parts, or a subset of them, are known to cause `harm`.
+  std::function<bool(std::size_t harm, const CutSet&)> contains_known_set;
 
-  /// By group and part. A last row marks the members of any group.
-  std::vector<std::vector<bool>> is_member;
-  std::vector<std::size_t> group_of;  ///< by part; unique and past the groups if it is no member
-  UsualWaits usual_waits;
-  bool learns_waits = false;           ///< true while a search runs at the true failure rates
-  std::uint64_t looks_at_outages = 0;  ///< over all runs: a measure of CPU time
-  std::vector<double> lost_alone;  ///< by group, in a search: the last loss with one impaired part
+  /// Indexed by group, then by part. An extra last row marks the members of any group.
+  std::vector<std::vector<bool>> is_group_member;
+  std::vector<std::size_t> group_by_part;  ///< a non-member gets a unique index past the last group
+  SingleFailureDelays single_failure_delays;
+  bool is_learning_delays = false;        ///< true while a search fills `single_failure_delays`
+  std::uint64_t outage_update_count = 0;  ///< over all runs; used to estimate CPU time
+  /// By group, in a search: the size of the last loss with fewer than two impaired parts.
+  std::vector<double> single_failure_lost_writes;
 
-  std::vector<double> amounts;          ///< by harm: seconds, requests, writes, losses of all data
-  std::vector<BranchHarm> of_branch;    ///< the current branch's part of `amounts`
-  std::vector<ServiceTotals> services;  ///< by service
-  std::vector<GroupTotals> groups;      ///< by group
-  bool has_single_outage = false;       ///< an outage has taken no second failure
-  bool has_single_loss = false;         ///< likewise a loss
-  /// By objective: the violations that were the first of their run.
-  std::array<double, kObjectives> first_violations{};
+  std::vector<double> harm_totals;  ///< weighted, by `HarmIndex`: seconds, requests, writes, losses
+  std::vector<BranchHarm> branch_harms;  ///< the current branch's contribution to `harm_totals`
+  std::vector<ServiceTotals> services;
+  std::vector<GroupTotals> groups;
+  bool has_single_failure_outage = false;  ///< some outage needed no second failure
+  bool has_single_failure_loss = false;    ///< some loss of writes needed no second failure
+  /// Weighted count of each run's first violation, by `Objective`.
+  std::array<double, kObjectiveCount> first_violations{};
 };
 
-/// The trunk's or one branch's view of the ledger.
-struct Account {
-  Owner holder = kTrunk;  ///< it counts the harm of this owner
+/// The state with which the trunk or one branch writes to the ledger: its owner id and its weight.
+struct HarmAccount {
+  HarmOwner counted_owner = kTrunk;  ///< only harm with this owner is counted
   double weight = 1.0;
-  double owners_after_s = 0.0;               ///< parts impaired until then own no harm
-  double opened_s = 0.0;                     ///< time at which the count of the run began
-  double horizon_s = 0.0;                    ///< time at which it ends
-  std::array<bool, kObjectives> violated{};  ///< so far, by any owner
+  double ownership_start_s = 0.0;  ///< parts impaired at or before this time own no harm
+  double count_start_s = 0.0;      ///< time at which counting began, after the warm-up
+  double horizon_s = 0.0;          ///< time at which counting ends
+  std::array<bool, kObjectiveCount> is_violated{};  ///< so far in this run, by any owner
 
-  /// Returns the owner of the oldest part, or kTrunk for fewer than two parts.
-  Owner owner_of(const CutSet& parts, const ImpairedParts& impaired) const;
-  void violate(Objective objective, Owner owner, Ledger& ledger);
+  /// Returns the owner of the oldest of `parts`. Returns kTrunk for fewer than two parts, or if the
+  /// oldest was impaired by `ownership_start_s`.
+  HarmOwner owner_of(const CutSet& parts, const ImpairedParts& impaired) const;
+  void record_violation(Objective objective, HarmOwner owner, HarmLedger& ledger);
 };
 
-/// Returns one of the root faults that a cause stands for.
-SlotId root_of(const Causes& causes, std::uint32_t cause);
+/// Returns the slot of one of the root faults of `cause`, or kNone if it has none.
+SlotId root_fault_of(const CauseFinder& causes, std::uint32_t cause);
 
 }  // namespace nines

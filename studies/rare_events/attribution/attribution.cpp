@@ -4,7 +4,7 @@
 
 namespace nines {
 
-HarmAttribution::HarmAttribution(Ledger& ledger)
+HarmAttribution::HarmAttribution(HarmLedger& ledger)
     : ledger_(ledger),
       impaired_(ledger.system, ledger.sources),
       episodes_(*ledger.system.model, ledger.sources, ledger.rules, impaired_),
@@ -13,96 +13,97 @@ HarmAttribution::HarmAttribution(Ledger& ledger)
       requests_(ledger, account_, impaired_, episodes_),
       losses_(ledger, account_, impaired_, episodes_) {}
 
-void HarmAttribution::run_begins(const Moment& moment) {
-  ledger_.causes.run_begins();
-  outages_.run_begins();
-  losses_.run_begins(moment.t_s);
-  losses_.follow_writes(moment);
+void HarmAttribution::on_run_begin(const Snapshot& snapshot) {
+  ledger_.cause_finder.on_run_begin();
+  outages_.on_run_begin();
+  losses_.reset_write_history(snapshot.time_s);
+  losses_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::signal_changed(const Moment& moment, SignalId signal, bool value,
-                                     SlotId origin) {
-  outages_.signal_changed(moment, signal, value, origin);
-  losses_.follow_writes(moment);
+void HarmAttribution::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
+                                       SlotId root_cause) {
+  outages_.on_signal_change(snapshot, signal, value, root_cause);
+  losses_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::evaluated(const Moment& moment, EvaluationId id,
-                                std::span<const double> numbers) {
-  requests_.evaluated(moment, id, numbers);
-  losses_.follow_writes(moment);
+void HarmAttribution::on_numbers_change(const Snapshot& snapshot, EvaluationId id,
+                                        std::span<const double> numbers) {
+  requests_.on_numbers_change(snapshot, id, numbers);
+  losses_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::earned(const Moment& moment, MeasureId measure, double amount) {
-  ledger_.causes.earned(moment, measure);
-  losses_.earned(moment, measure, amount);
+void HarmAttribution::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
+  ledger_.cause_finder.on_reward(snapshot, measure);
+  losses_.on_reward(snapshot, measure, amount);
 }
 
-void HarmAttribution::open(Simulator& simulator, Start start) {
-  const Moment moment = simulator.moment();
-  account_ = {.owners_after_s = start == Start::equilibrium ? kTrunk : moment.t_s};
-  impaired_.open(moment.reading);
-  episodes_.open(simulator, account_.owners_after_s);
-  crowding_.open();
-  losses_.open(moment);
-  outages_.open(moment);
-  requests_.begin(requests_);
-  requests_.forget_owners();
-  requests_.look(moment.t_s, outages_);
+void HarmAttribution::begin_trunk(Simulator& simulator, StartCondition start) {
+  const Snapshot snapshot = simulator.snapshot();
+  account_ = {.ownership_start_s = start == StartCondition::equilibrium ? kTrunk : snapshot.time_s};
+  impaired_.begin_run(snapshot.state);
+  episodes_.begin_run(simulator, account_.ownership_start_s);
+  crowding_.begin_run();
+  losses_.begin_trunk(snapshot);
+  outages_.begin_trunk(snapshot);
+  requests_.copy_from(requests_);
+  requests_.reset_owners();
+  requests_.end_instant(snapshot.time_s, outages_);
 }
 
-void HarmAttribution::count_from(double t_s, double horizon_s) {
-  reweight(t_s, 1.0);  // settles the harm of the warm-up, which is then dropped
+void HarmAttribution::start_counting(double t_s, double horizon_s) {
+  reweight(t_s, 1.0);  // accumulates the harm of the warm-up, which `clear` then discards
   ledger_.clear();
-  outages_.reopen(t_s);
-  account_.opened_s = t_s;
+  outages_.restart_counting(t_s);
+  account_.count_start_s = t_s;
   account_.horizon_s = horizon_s;
-  account_.violated = {};
+  account_.is_violated = {};
 }
 
-void HarmAttribution::follow(const HarmAttribution& trunk, Simulator& branch, Owner holder,
-                             double weight) {
-  const Moment moment = branch.moment();
-  ledger_.of_branch.clear();
-  ledger_.causes.run_begins();  // forgets the faults of the previous branch
+void HarmAttribution::begin_branch(const HarmAttribution& trunk, Simulator& branch, HarmOwner owner,
+                                   double weight) {
+  const Snapshot snapshot = branch.snapshot();
+  ledger_.branch_harms.clear();
+  ledger_.cause_finder.on_run_begin();  // forgets the faults of the previous branch
   account_ = trunk.account_;
-  account_.holder = holder;
+  account_.counted_owner = owner;
   account_.weight = weight;
   impaired_.copy_from(trunk.impaired_);
   episodes_.copy_from(trunk.episodes_, branch);
   crowding_.copy_from(trunk.crowding_);
   losses_.copy_from(trunk.losses_);
-  outages_.copy_from(trunk.outages_, moment);
-  requests_.begin(trunk.requests_);
-  requests_.look(moment.t_s, outages_);
+  outages_.copy_from(trunk.outages_, snapshot);
+  requests_.copy_from(trunk.requests_);
+  requests_.end_instant(snapshot.time_s, outages_);
 }
 
-void HarmAttribution::look(const Moment& moment) {
-  episodes_.end_instant(moment, impaired_.add_new(moment));
-  losses_.look(moment.t_s);
-  impaired_.drop_recovered(moment.reading);
-  outages_.look(moment, crowding_.owner());
-  crowding_.look(moment.reading);
-  requests_.look(moment.t_s, outages_);
-  episodes_.drop_finished();
+void HarmAttribution::end_instant(const Snapshot& snapshot) {
+  episodes_.end_instant(snapshot, impaired_.add_newly_impaired(snapshot));
+  losses_.end_instant(snapshot.time_s);
+  impaired_.remove_recovered(snapshot.state);
+  outages_.end_instant(snapshot, crowding_.owner());
+  crowding_.end_instant(snapshot.state);
+  requests_.end_instant(snapshot.time_s, outages_);
+  episodes_.remove_finished();
 }
 
-void HarmAttribution::reweight(double t_s, double density) {
-  outages_.settle(t_s);
-  requests_.settle(t_s);
-  account_.weight /= density;
+void HarmAttribution::reweight(double t_s, double inverse_ratio) {
+  outages_.accumulate_downtime(t_s);
+  requests_.accumulate_requests(t_s);
+  account_.weight /= inverse_ratio;
 }
 
-void HarmAttribution::close(double t_s) {
-  requests_.settle(t_s);
-  outages_.close(t_s);
-  losses_.close(t_s);
+void HarmAttribution::end_run(double t_s) {
+  requests_.accumulate_requests(t_s);
+  outages_.end_run(t_s);
+  losses_.end_run(t_s);
 }
 
-bool HarmAttribution::goes_on() const {
-  const Owner holder = account_.holder;
-  return outages_.any_counted() || losses_.awaits_any() || crowding_.owner() == holder ||
-         std::ranges::count(impaired_.all(), holder, &ImpairedParts::Part::owner) > 0 ||
-         episodes_.lasts(holder) || requests_.may_count();
+bool HarmAttribution::may_own_more_harm() const {
+  const HarmOwner owner = account_.counted_owner;
+  return outages_.is_counting_outage() || losses_.may_own_later_loss() ||
+         crowding_.owner() == owner ||
+         std::ranges::count(impaired_.all(), owner, &ImpairedParts::Part::owner) > 0 ||
+         episodes_.has_episode_or_order(owner) || requests_.may_own_failed_requests();
 }
 
 }  // namespace nines

@@ -4,57 +4,69 @@
 
 namespace nines {
 
-Crowding::Crowding(Ledger& ledger, const Account& account, const ImpairedParts& impaired)
-    : ledger_(ledger), account_(account), impaired_(impaired), carries_(ledger.sources.parts()) {
+HostCrowding::HostCrowding(HarmLedger& ledger, const HarmAccount& account,
+                           const ImpairedParts& impaired)
+    : ledger_(ledger),
+      account_(account),
+      impaired_(impaired),
+      hosted_signals_(ledger.sources.part_count()) {
   const System& system = ledger.system;
   for (const CompiledComponent& component : system.components) {
-    if (component.carries.size() < 2) continue;
-    carries_[index(component.id)] = component.carries;
-    if (!cuts_) cuts_.emplace(*system.model, system.services);
+    if (component.hosted.size() < 2) continue;
+    hosted_signals_[index(component.id)] = component.hosted;
+    if (!cut_finder_) cut_finder_.emplace(*system.model, system.services);
   }
 }
 
-std::size_t Crowding::carried(std::uint32_t host, const Reading& reading) const {
+std::size_t HostCrowding::hosted_count(std::uint32_t host, const StateView& state_view) const {
   return static_cast<std::size_t>(
-      std::count_if(carries_[host].begin(), carries_[host].end(),
-                    [&](SignalId here) { return reading.value(here); }));
+      std::count_if(hosted_signals_[host].begin(), hosted_signals_[host].end(),
+                    [&](SignalId is_hosted) { return state_view.value(is_hosted); }));
 }
 
-void Crowding::note_meetings() {
+void HostCrowding::record_overlaps() {
   const ImpairedParts::Part* older = nullptr;
   for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (carries_[part.part].empty() || part.owner <= account_.owners_after_s) continue;
-    const auto is_noted = [&](const Meeting& meeting) { return meeting.older == older->part; };
-    if (older != nullptr && std::none_of(now_.meetings.begin(), now_.meetings.end(), is_noted)) {
-      now_.meetings.push_back({older->owner, older->part, part.part});
+    if (hosted_signals_[part.id].empty() || part.owner <= account_.ownership_start_s) continue;
+    const auto is_recorded = [&](const HostOverlap& overlap) {
+      return overlap.older_host == older->id;
+    };
+    if (older != nullptr &&
+        std::none_of(state_.overlaps.begin(), state_.overlaps.end(), is_recorded)) {
+      state_.overlaps.push_back({older->owner, older->id, part.id});
     }
     older = &part;
   }
 }
 
-void Crowding::look_after(const Meeting& meeting, const Reading& reading) {
-  for (std::size_t s = 0; s < ledger_.harms.services; ++s) {
-    for (const std::uint32_t host : cuts_->critical(s, cuts_->down(s, reading), reading)) {
-      if (carried(host, reading) < 2) continue;
-      now_.owner = meeting.since_s;
-      now_.host = host;
-      now_.carried = carried(host, reading);
-      const auto [first, second] = std::minmax(meeting.older, meeting.younger);
-      if (ledger_.found) ledger_.found(ledger_.harms.crowding(), {first, second});
+void HostCrowding::find_crowded_host(const HostOverlap& overlap, const StateView& state_view) {
+  for (std::size_t s = 0; s < ledger_.harm_index.service_count; ++s) {
+    for (const std::uint32_t host : cut_finder_->critical_components(
+             s, cut_finder_->down_components(s, state_view), state_view)) {
+      if (hosted_count(host, state_view) < 2) continue;
+      state_.owner = overlap.older_onset_s;
+      state_.host = host;
+      state_.initial_hosted_count = hosted_count(host, state_view);
+      const auto [first, second] = std::minmax(overlap.older_host, overlap.younger_host);
+      if (ledger_.on_set_found)
+        ledger_.on_set_found(ledger_.harm_index.crowding(), {first, second});
       return;
     }
   }
 }
 
-void Crowding::look(const Reading& reading) {
-  if (!cuts_) return;
-  if (now_.owner != kTrunk && carried(now_.host, reading) < now_.carried) now_.owner = kTrunk;
-  const auto is_over = [&](const Meeting& meeting) { return !impaired_.owner_of(meeting.older); };
-  for (const Meeting& meeting : now_.meetings) {
-    if (now_.owner == kTrunk && is_over(meeting)) look_after(meeting, reading);
+void HostCrowding::end_instant(const StateView& state_view) {
+  if (!cut_finder_) return;
+  if (state_.owner != kTrunk && hosted_count(state_.host, state_view) < state_.initial_hosted_count)
+    state_.owner = kTrunk;
+  const auto is_over = [&](const HostOverlap& overlap) {
+    return !impaired_.owner_of(overlap.older_host);
+  };
+  for (const HostOverlap& overlap : state_.overlaps) {
+    if (state_.owner == kTrunk && is_over(overlap)) find_crowded_host(overlap, state_view);
   }
-  std::erase_if(now_.meetings, is_over);
-  note_meetings();
+  std::erase_if(state_.overlaps, is_over);
+  record_overlaps();
 }
 
 }  // namespace nines

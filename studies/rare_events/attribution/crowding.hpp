@@ -1,5 +1,5 @@
-// Crowding: pods do not move back. After two hosts were impaired at once, a third may carry all
-// that a service needs, for months. The outages of that time belong to the older of the two hosts.
+// Host crowding: evicted pods do not move back, so after two hosts were impaired at once, a third
+// may run all replicas of a service for months. Outages in that time belong to the older failure.
 #pragma once
 
 #include <optional>
@@ -9,43 +9,43 @@
 
 namespace nines {
 
-class Crowding {
+class HostCrowding {
  public:
-  Crowding(Ledger& ledger, const Account& account, const ImpairedParts& impaired);
+  HostCrowding(HarmLedger& ledger, const HarmAccount& account, const ImpairedParts& impaired);
 
-  void open() { now_ = {}; }
-  void copy_from(const Crowding& run) { now_ = run.now_; }
-  /// After each instant.
-  void look(const Reading& reading);
+  void begin_run() { state_ = {}; }
+  void copy_from(const HostCrowding& trunk) { state_ = trunk.state_; }
+  /// Detects the start and the end of crowding. Call it after each simulated instant.
+  void end_instant(const StateView& state_view);
 
-  /// `kTrunk`: no host is crowded.
-  Owner owner() const { return now_.owner; }
-  /// The component that is crowded, if there is an owner.
-  std::uint32_t host() const { return now_.host; }
+  /// Returns the owner of the outages during the crowding, or kTrunk if no host is crowded.
+  HarmOwner owner() const { return state_.owner; }
+  /// Returns the crowded host's component index. Valid only if `owner() != kTrunk`.
+  std::uint32_t crowded_host() const { return state_.host; }
 
  private:
-  /// Two hosts that were impaired at once; the older one is still impaired.
-  struct Meeting {
-    double since_s;
-    std::uint32_t older;
-    std::uint32_t younger;
+  /// Two hosts that were impaired at the same time. Kept until the older one recovers.
+  struct HostOverlap {
+    double older_onset_s;
+    std::uint32_t older_host;
+    std::uint32_t younger_host;
   };
-  struct Now {
-    std::vector<Meeting> meetings;
-    Owner owner = kTrunk;
+  struct CrowdingState {
+    std::vector<HostOverlap> overlaps;
+    HarmOwner owner = kTrunk;
     std::uint32_t host = 0;
-    std::size_t carried = 0;  ///< the crowding ends when the host carries fewer components
+    std::size_t initial_hosted_count = 0;  ///< crowding ends when the host runs fewer components
   };
-  std::size_t carried(std::uint32_t host, const Reading& reading) const;
-  void note_meetings();
-  void look_after(const Meeting& meeting, const Reading& reading);
+  std::size_t hosted_count(std::uint32_t host, const StateView& state_view) const;
+  void record_overlaps();
+  void find_crowded_host(const HostOverlap& overlap, const StateView& state_view);
 
-  Ledger& ledger_;
-  const Account& account_;
+  HarmLedger& ledger_;
+  const HarmAccount& account_;
   const ImpairedParts& impaired_;
-  std::vector<std::vector<SignalId>> carries_;  ///< by component
-  std::optional<Cuts> cuts_;                    ///< none: the topology has no hosts
-  Now now_;
+  std::vector<std::vector<SignalId>> hosted_signals_;  ///< by host: true for each component it runs
+  std::optional<CutFinder> cut_finder_;                ///< nullopt: no host can run two components
+  CrowdingState state_;
 };
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Impaired parts: the components that have failed, lack data or are under maintenance, and the load
-// surges that are under way.
+// Tracks the impaired parts of a run: the components that have failed, are missing data or are
+// under maintenance, and the load surges in progress.
 #pragma once
 
 #include <cstdint>
@@ -12,59 +12,61 @@
 
 namespace nines {
 
-/// Names the branches that count a harm, by the time at which they were split off.
-using Owner = double;
-/// The trunk: the unbiased run from which branches are split off.
-inline constexpr Owner kTrunk = -std::numeric_limits<double>::infinity();
-/// The owner of what was impaired when the run began. No branch has it.
-inline constexpr Owner kBeforeTheRun = -1.0;
+/// Identifies the branches that count a harm (downtime, failed requests, lost data) by the time, in
+/// seconds, at which they were split off.
+using HarmOwner = double;
+/// Owner that stands for the trunk: the unbiased run from which branches are split off.
+inline constexpr HarmOwner kTrunk = -std::numeric_limits<double>::infinity();
+/// Owner of the parts that were already impaired when the run began. No branch has this id.
+inline constexpr HarmOwner kBeforeTheRun = -1.0;
 
 class ImpairedParts {
  public:
   struct Part {
-    std::uint32_t part = 0;   ///< see SourceList
-    std::uint32_t onset = 0;  ///< see SourceList
-    Owner owner = 0.0;        ///< the time of the onset, or an earlier time if it was adopted
-    bool is_up = false;       ///< no mode has failed: the component lacks data, or is away
-    bool is_adopted = false;  ///< see Episodes::adopt
+    std::uint32_t id = 0;     ///< index of the component or surge; see `RandomSourceList`
+    std::uint32_t onset = 0;  ///< how it became impaired: failure mode, maintenance or surge
+    HarmOwner owner = 0.0;    ///< time of the onset, or an earlier time if the part was adopted
+    bool is_up = false;       ///< true if it is only missing data or under maintenance
+    bool is_adopted = false;  ///< an older owner took over its harm; see episodes.hpp
     bool operator==(const Part&) const = default;
   };
 
-  ImpairedParts(const System& system, const SourceList& sources);
-  void open(const Reading& reading);
+  ImpairedParts(const System& system, const RandomSourceList& sources);
+  void begin_run(const StateView& state_view);
   void copy_from(const ImpairedParts& other);
-  /// Appends the parts that this instant has impaired. Returns the index of the first of them.
-  std::size_t add_new(const Moment& moment);
-  void set_adopted(std::size_t i, Owner owner);
-  void drop_recovered(const Reading& reading);
+  /// Appends the parts that became impaired in this instant, and returns the index of the first.
+  std::size_t add_newly_impaired(const Snapshot& snapshot);
+  void set_adopted(std::size_t i, HarmOwner owner);
+  void remove_recovered(const StateView& state_view);
 
-  /// In the order of their onsets.
-  const std::vector<Part>& all() const { return all_; }
-  /// Returns nullopt if the part is not impaired.
-  std::optional<Owner> owner_of(std::uint32_t part) const {
-    const Owner owner = owners_[part];
+  /// Returns the impaired parts in the order in which they became impaired.
+  const std::vector<Part>& all() const { return parts_; }
+  /// Returns the part's owner, or nullopt if the part is not impaired.
+  std::optional<HarmOwner> owner_of(std::uint32_t part) const {
+    const HarmOwner owner = owner_by_part_[part];
     return owner == kNotImpaired ? std::nullopt : std::optional(owner);
   }
-  bool is_surge(std::uint32_t part) const { return part >= sources_.components(); }
-  bool has_data(std::uint32_t component, const Reading& reading) const;
-  /// Returns the component that is under maintenance while the signal is false, if there is one.
-  std::optional<std::uint32_t> away_by(SignalId signal) const;
+  bool is_surge(std::uint32_t part) const { return part >= sources_.component_count(); }
+  bool has_data(std::uint32_t component, const StateView& state_view) const;
+  /// Returns the impaired component whose in-service signal is `signal`, or nullopt.
+  std::optional<std::uint32_t> component_in_maintenance(SignalId signal) const;
 
  private:
-  static constexpr Owner kNotImpaired = -2.0;
-  std::optional<std::uint32_t> failed_mode(std::uint32_t component, const Reading& reading) const;
-  bool is_up(std::uint32_t part, const Reading& reading) const;
-  bool is_back(std::uint32_t part, const Reading& reading) const;
+  static constexpr HarmOwner kNotImpaired = -2.0;
+  std::optional<std::uint32_t> failed_mode(std::uint32_t component,
+                                           const StateView& state_view) const;
+  bool is_up(std::uint32_t part, const StateView& state_view) const;
+  bool has_data_and_is_in_service(std::uint32_t part, const StateView& state_view) const;
   void add(const Part& part);
   void clear();
 
   const Model& model_;
-  const SourceList& sources_;
-  std::vector<std::vector<SignalId>> data_;  ///< by part: each is false while data are missing
-  std::vector<SignalId> present_;            ///< by part; kNone: it has no maintenance
-  std::vector<std::uint32_t> with_work_;     ///< the components that have maintenance
-  std::vector<Part> all_;
-  std::vector<Owner> owners_;  ///< by part
+  const RandomSourceList& sources_;
+  std::vector<std::vector<SignalId>> has_data_signals_;  ///< by part; false while data is missing
+  std::vector<SignalId> in_service_signals_;             ///< by part; kNone: no maintenance
+  std::vector<std::uint32_t> maintained_components_;
+  std::vector<Part> parts_;
+  std::vector<HarmOwner> owner_by_part_;
 };
 
 }  // namespace nines

@@ -5,164 +5,171 @@
 
 namespace nines {
 
-OwnedLosses::OwnedLosses(Ledger& ledger, Account& account, const ImpairedParts& impaired,
-                         const Episodes& episodes)
+LossAttribution::LossAttribution(HarmLedger& ledger, HarmAccount& account,
+                                 const ImpairedParts& impaired, const EpisodeTracker& episodes)
     : ledger_(ledger), account_(account), impaired_(impaired), episodes_(episodes) {
-  for (std::size_t g = 0; g < ledger.harms.groups; ++g) {
-    if (ledger.system.groups[g].copies) groups_.push_back({g, &ledger.system.groups[g]});
+  for (std::size_t g = 0; g < ledger.harm_index.group_count; ++g) {
+    if (ledger.system.groups[g].replication) groups_.push_back({g, &ledger.system.groups[g]});
   }
 }
 
-void OwnedLosses::run_begins(double t_s) {
-  for (Group& group : groups_) group.written.begin(t_s);
+void LossAttribution::reset_write_history(double t_s) {
+  for (GroupState& group : groups_) group.write_history.reset(t_s);
 }
 
-void OwnedLosses::earned(const Moment& moment, MeasureId measure, double amount) {
+void LossAttribution::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
   if (!(amount > 0)) return;
-  for (Group& group : groups_) {
-    const CompiledGroup::Copies& copies = *group.compiled->copies;
-    if (measure != copies.lost && measure != copies.data_losses) continue;
-    group.cause = moment.origin;
-    if (measure == copies.lost) {
-      group.lost += amount;
+  for (GroupState& group : groups_) {
+    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication;
+    if (measure != replication.lost_writes && measure != replication.data_losses) continue;
+    group.root_fault = snapshot.root_cause;
+    if (measure == replication.lost_writes) {
+      group.lost_writes += amount;
     } else {
       group.data_losses += 1.0;
     }
   }
 }
 
-void OwnedLosses::follow_writes(const Moment& moment) {
-  const Reading& reading = moment.reading;
-  for (Group& group : groups_) {
-    const CompiledGroup::Copies& copies = *group.compiled->copies;
-    const SignalId single = group.compiled->failovers.split;
-    const bool is_split = copies.promotes && single != kNone<SignalId> && !reading.value(single);
-    double per_s = 0.0;
-    double to_former_per_s = 0.0;
-    for (const CompiledWrites& source : copies.writes) {
+void LossAttribution::update_write_rates(const Snapshot& snapshot) {
+  const StateView& state_view = snapshot.state;
+  for (GroupState& group : groups_) {
+    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication;
+    const SignalId no_split_brain = group.compiled->failovers.no_split_brain;
+    const bool is_split = replication.loses_split_writes && no_split_brain != kNone<SignalId> &&
+                          !state_view.value(no_split_brain);
+    double writes_per_s = 0.0;
+    double former_primary_writes_per_s = 0.0;
+    for (const WriteSource& source : replication.writes) {
       if (source.evaluation == kNone<EvaluationId>) {
-        per_s += reading.value(source.available) ? 1.0 : 0.0;
+        writes_per_s += state_view.value(source.available) ? 1.0 : 0.0;
         continue;
       }
-      per_s += reading.number(source.evaluation, source.number);
-      if (is_split) to_former_per_s += reading.number(source.evaluation, source.former);
+      writes_per_s += state_view.number(source.evaluation, source.rate_number);
+      if (is_split)
+        former_primary_writes_per_s +=
+            state_view.number(source.evaluation, source.former_primary_number);
     }
-    group.written.write(moment.t_s, per_s);
-    group.written.doom(moment.t_s, to_former_per_s);
-    if (!is_split) group.written.forget_doomed(moment.t_s);
+    group.write_history.set_rate(snapshot.time_s, writes_per_s);
+    group.write_history.set_split_rate(snapshot.time_s, former_primary_writes_per_s);
+    if (!is_split) group.write_history.reset_split_writes(snapshot.time_s);
   }
 }
 
-void OwnedLosses::open(const Moment& moment) {
-  for (Group& group : groups_) {
-    group.lost = group.data_losses = 0.0;
-    group.meetings.clear();
+void LossAttribution::begin_trunk(const Snapshot& snapshot) {
+  for (GroupState& group : groups_) {
+    group.lost_writes = group.data_losses = 0.0;
+    group.overlaps.clear();
   }
-  follow_writes(moment);
+  update_write_rates(snapshot);
 }
 
-void OwnedLosses::copy_from(const OwnedLosses& run) {
+void LossAttribution::copy_from(const LossAttribution& trunk) {
   for (std::size_t i = 0; i < groups_.size(); ++i) {
-    groups_[i].written.copy_from(run.groups_[i].written);
-    groups_[i].lost = groups_[i].data_losses = 0.0;
-    groups_[i].meetings = run.groups_[i].meetings;
+    groups_[i].write_history.copy_from(trunk.groups_[i].write_history);
+    groups_[i].lost_writes = groups_[i].data_losses = 0.0;
+    groups_[i].overlaps = trunk.groups_[i].overlaps;
   }
 }
 
-bool OwnedLosses::lasts(const Meeting& meeting) const {
-  return impaired_.owner_of(meeting.younger.part) == meeting.younger.owner;
+bool LossAttribution::is_ongoing(const PartOverlap& overlap) const {
+  return impaired_.owner_of(overlap.younger.id) == overlap.younger.owner;
 }
 
-void OwnedLosses::note_meetings(Group& group, double t_s) const {
-  std::erase_if(group.meetings, [&](const Meeting& meeting) { return !lasts(meeting); });
+void LossAttribution::record_overlaps(GroupState& group, double t_s) const {
+  std::erase_if(group.overlaps, [&](const PartOverlap& overlap) { return !is_ongoing(overlap); });
   const ImpairedParts::Part* older = nullptr;
   for (const ImpairedParts::Part& part : impaired_.all()) {
-    const bool is_of_others =
-        ledger_.is_member.back()[part.part] && !ledger_.is_member[group.number][part.part];
-    if (is_of_others || part.owner <= account_.owners_after_s) continue;
+    const bool is_in_other_group = ledger_.is_group_member.back()[part.id] &&
+                                   !ledger_.is_group_member[group.group_index][part.id];
+    if (is_in_other_group || part.owner <= account_.ownership_start_s) continue;
     if (part.owner < t_s) {
       older = &part;
     } else if (older != nullptr) {
-      group.meetings.push_back({*older, part});
+      group.overlaps.push_back({*older, part});
     }
   }
 }
 
-bool OwnedLosses::awaits_any() const {
-  return std::any_of(groups_.begin(), groups_.end(), [&](const Group& group) {
-    return std::any_of(group.meetings.begin(), group.meetings.end(), [&](const Meeting& meeting) {
-      return meeting.older.owner == account_.holder && lasts(meeting);
-    });
+bool LossAttribution::may_own_later_loss() const {
+  return std::any_of(groups_.begin(), groups_.end(), [&](const GroupState& group) {
+    return std::any_of(
+        group.overlaps.begin(), group.overlaps.end(), [&](const PartOverlap& overlap) {
+          return overlap.older.owner == account_.counted_owner && is_ongoing(overlap);
+        });
   });
 }
 
-CutSet OwnedLosses::parts_of(const Group& group) const {
+CutSet LossAttribution::responsible_parts(const GroupState& group) const {
   CutSet parts;
   for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (ledger_.is_member[group.number][part.part]) parts.push_back(part.part);
+    if (ledger_.is_group_member[group.group_index][part.id]) parts.push_back(part.id);
   }
   if (parts.size() < 2) {
     for (const ImpairedParts::Part& part : impaired_.all()) {
-      if (!ledger_.is_member.back()[part.part]) parts.push_back(part.part);
+      if (!ledger_.is_group_member.back()[part.id]) parts.push_back(part.id);
     }
   }
   std::sort(parts.begin(), parts.end());
   return parts;
 }
 
-void OwnedLosses::count(Group& group, double t_s) {
-  const double lost = std::exchange(group.lost, 0.0);
+void LossAttribution::count_loss(GroupState& group, double t_s) {
+  const double lost_writes = std::exchange(group.lost_writes, 0.0);
   const double data_losses = std::exchange(group.data_losses, 0.0);
-  const std::size_t of_writes = ledger_.harms.lost_writes(group.number);
-  const std::size_t of_data = ledger_.harms.data_loss(group.number);
-  CutSet parts = parts_of(group);
-  Owner owner = account_.owner_of(parts, impaired_);
-  if (parts.size() < 2 && !group.meetings.empty()) {
-    const auto& [older, younger] = group.meetings.front();
-    parts = {std::min(older.part, younger.part), std::max(older.part, younger.part)};
+  const std::size_t lost_writes_harm = ledger_.harm_index.lost_writes(group.group_index);
+  const std::size_t data_loss_harm = ledger_.harm_index.data_loss(group.group_index);
+  CutSet parts = responsible_parts(group);
+  HarmOwner owner = account_.owner_of(parts, impaired_);
+  if (parts.size() < 2 && !group.overlaps.empty()) {
+    const auto& [older, younger] = group.overlaps.front();
+    parts = {std::min(older.id, younger.id), std::max(older.id, younger.id)};
     owner = older.owner;
   }
-  if (ledger_.found) {
-    // A loss that one failure might have made alone says nothing of the other parts.
-    double& alone = ledger_.lost_alone[group.number];
-    if (parts.size() < 2) alone = lost;
-    if (data_losses > 0) ledger_.found(of_data, parts);
-    if (data_losses == 0 && parts.size() > 1 && lost > 10.0 * alone)
-      ledger_.found(of_writes, parts);
+  if (ledger_.on_set_found) {
+    // A loss small enough for one failure to explain is no evidence of a failure set.
+    double& single_failure_loss = ledger_.single_failure_lost_writes[group.group_index];
+    if (parts.size() < 2) single_failure_loss = lost_writes;
+    if (data_losses > 0) ledger_.on_set_found(data_loss_harm, parts);
+    if (data_losses == 0 && parts.size() > 1 && lost_writes > 10.0 * single_failure_loss)
+      ledger_.on_set_found(lost_writes_harm, parts);
   }
-  if (owner == t_s) owner = kTrunk;  // the branches of an onset begin after its instant
+  if (owner == t_s) owner = kTrunk;  // branches are split off only after the instant of their onset
   if (owner == kTrunk) {
-    ledger_.has_single_loss = ledger_.has_single_loss || lost > 0;
-    owner = episodes_.owner_of_single(group.cause);
+    ledger_.has_single_failure_loss = ledger_.has_single_failure_loss || lost_writes > 0;
+    owner = episodes_.single_failure_owner(group.root_fault);
   }
-  const double reach_s = lost > 0 ? group.written.reach_s(lost, t_s) : 0.0;
-  if (owner == account_.holder) {
-    ledger_.count(of_writes, account_, lost);
-    ledger_.count(of_data, account_, data_losses);
-    if (lost > 0) {
-      ledger_.groups[group.number].writes.push_back({lost, account_.weight});
-      ledger_.groups[group.number].reach_s.push_back({reach_s, account_.weight});
+  const double recovery_point_s =
+      lost_writes > 0 ? group.write_history.recovery_point_s(lost_writes, t_s) : 0.0;
+  if (owner == account_.counted_owner) {
+    ledger_.add_harm(lost_writes_harm, account_, lost_writes);
+    ledger_.add_harm(data_loss_harm, account_, data_losses);
+    if (lost_writes > 0) {
+      ledger_.groups[group.group_index].lost_writes.push_back({lost_writes, account_.weight});
+      ledger_.groups[group.group_index].recovery_points_s.push_back(
+          {recovery_point_s, account_.weight});
     }
   }
-  const Questions& asked = ledger_.questions;
-  // An array counts no writes; the loss of its data violates every recovery point objective.
-  const bool is_array_lost = data_losses > 0 && group.compiled->copies->lost == kNone<MeasureId>;
-  if (asked.rpo_writes && (is_array_lost || lost > *asked.rpo_writes))
-    account_.violate(Objective::rpo_writes, owner, ledger_);
-  if (asked.rpo_s && (is_array_lost || reach_s > *asked.rpo_s))
-    account_.violate(Objective::rpo_s, owner, ledger_);
+  const MeasureOptions& options = ledger_.measure_options;
+  // A disk array counts no writes, so the loss of its data violates every recovery point objective.
+  const bool is_array_lost =
+      data_losses > 0 && group.compiled->replication->lost_writes == kNone<MeasureId>;
+  if (options.rpo_writes && (is_array_lost || lost_writes > *options.rpo_writes))
+    account_.record_violation(Objective::rpo_writes, owner, ledger_);
+  if (options.rpo_s && (is_array_lost || recovery_point_s > *options.rpo_s))
+    account_.record_violation(Objective::rpo_s, owner, ledger_);
 }
 
-void OwnedLosses::look(double t_s) {
-  for (Group& group : groups_) {
-    if (group.compiled->copies->lost != kNone<MeasureId>) note_meetings(group, t_s);
-    if (group.lost > 0 || group.data_losses > 0) count(group, t_s);
+void LossAttribution::end_instant(double t_s) {
+  for (GroupState& group : groups_) {
+    if (group.compiled->replication->lost_writes != kNone<MeasureId>) record_overlaps(group, t_s);
+    if (group.lost_writes > 0 || group.data_losses > 0) count_loss(group, t_s);
   }
 }
 
-void OwnedLosses::close(double t_s) {
-  for (Group& group : groups_) group.lost = group.written.doomed(t_s);
-  look(t_s);
+void LossAttribution::end_run(double t_s) {
+  for (GroupState& group : groups_) group.lost_writes = group.write_history.split_writes(t_s);
+  end_instant(t_s);
 }
 
 }  // namespace nines

@@ -1,60 +1,60 @@
-// Owned losses: lost writes and losses of all data, counted by their owner.
+// Attributes lost writes and total data losses to their owners, and counts them.
 #pragma once
 
 #include <vector>
 
-#include "models/measures/written.hpp"
+#include "models/measures/write_history.hpp"
 #include "studies/rare_events/attribution/account.hpp"
 
 namespace nines {
 
-/// A loss belongs to the oldest of several impaired members of its group. With fewer such members,
-/// the parts between the members count, too: streams, links, switches and domains. Writes may be
-/// lost long after two failures have met, when the younger one ends: that loss belongs to the older
-/// one.
-class OwnedLosses {
+/// A loss belongs to the oldest of several impaired members of its group. With fewer than two, the
+/// parts between members count too: replication streams, links, switches and domains. Writes can be
+/// lost long after two failures overlapped, when the younger one ends; the older one owns that
+/// loss.
+class LossAttribution {
  public:
-  OwnedLosses(Ledger& ledger, Account& account, const ImpairedParts& impaired,
-              const Episodes& episodes);
+  LossAttribution(HarmLedger& ledger, HarmAccount& account, const ImpairedParts& impaired,
+                  const EpisodeTracker& episodes);
 
-  void run_begins(double t_s);
-  void earned(const Moment& moment, MeasureId measure, double amount);
-  /// Notes the rates of writes, which give the recovery point of a loss.
-  void follow_writes(const Moment& moment);
-  void open(const Moment& moment);
-  void copy_from(const OwnedLosses& run);
-  /// After each instant, while the parts that have just returned are still impaired.
-  void look(double t_s);
-  /// At the horizon: a split that lasts loses its writes.
-  void close(double t_s);
-  /// Whether a loss may still come that belongs to an onset of this account which is over.
-  bool awaits_any() const;
+  void reset_write_history(double t_s);
+  void on_reward(const Snapshot& snapshot, MeasureId measure, double amount);
+  /// Records the current write rates, from which the recovery point of a loss is computed.
+  void update_write_rates(const Snapshot& snapshot);
+  void begin_trunk(const Snapshot& snapshot);
+  void copy_from(const LossAttribution& trunk);
+  /// Counts the losses of this instant. Call it before recovered parts are removed.
+  void end_instant(double t_s);
+  /// Counts the writes of a split brain that is still unresolved at the horizon as lost.
+  void end_run(double t_s);
+  /// Returns whether this account may still own a loss after its own part has recovered.
+  bool may_own_later_loss() const;
 
  private:
-  /// A part has become impaired while an older one was.
-  struct Meeting {
+  /// Records that the part `younger` became impaired while the part `older` still was.
+  struct PartOverlap {
     ImpairedParts::Part older;
     ImpairedParts::Part younger;
   };
-  struct Group {
-    std::size_t number = 0;
+  struct GroupState {
+    std::size_t group_index = 0;
     const CompiledGroup* compiled = nullptr;
-    WrittenOverTime written = {};
-    std::vector<Meeting> meetings = {};
-    double lost = 0.0;             ///< writes, in this instant
-    SlotId cause = kNone<SlotId>;  ///< the root fault of that loss
-    double data_losses = 0.0;      ///< in this instant
+    WriteHistory write_history = {};
+    std::vector<PartOverlap> overlaps = {};
+    double lost_writes = 0.0;           ///< in the current instant
+    SlotId root_fault = kNone<SlotId>;  ///< cause of the latest loss
+    double data_losses = 0.0;           ///< losses of all data in the current instant
   };
-  bool lasts(const Meeting& meeting) const;
-  void note_meetings(Group& group, double t_s) const;
-  CutSet parts_of(const Group& group) const;
-  void count(Group& group, double t_s);
+  bool is_ongoing(const PartOverlap& overlap) const;
+  void record_overlaps(GroupState& group, double t_s) const;
+  CutSet responsible_parts(const GroupState& group) const;
+  void count_loss(GroupState& group, double t_s);
 
-  Ledger& ledger_;
-  Account& account_;
+  HarmLedger& ledger_;
+  HarmAccount& account_;
   const ImpairedParts& impaired_;
-  const Episodes& episodes_;
-  std::vector<Group> groups_;
+  const EpisodeTracker& episodes_;
+  std::vector<GroupState> groups_;
 };
 
 }  // namespace nines

@@ -5,262 +5,271 @@
 
 namespace nines {
 
-OwnedOutages::OwnedOutages(Ledger& ledger, Account& account, const ImpairedParts& impaired,
-                           const Episodes& episodes)
+OutageAttribution::OutageAttribution(HarmLedger& ledger, HarmAccount& account,
+                                     const ImpairedParts& impaired, const EpisodeTracker& episodes)
     : ledger_(ledger),
       account_(account),
       impaired_(impaired),
       episodes_(episodes),
-      service_of_signal_(ledger.system.model->signals.size(), kNotOurs),
-      last_cause_(ledger.harms.services, kNoCause),
-      past_(ledger.harms.services) {
-  for (std::size_t s = 0; s < past_.size(); ++s) {
-    service_of_signal_[index(ledger.system.services[s].available)] = static_cast<std::int32_t>(s);
+      service_by_signal_(ledger.system.model->signals.size(), kNoService),
+      last_cause_(ledger.harm_index.service_count, kNoCause),
+      history_(ledger.harm_index.service_count) {
+  for (std::size_t s = 0; s < history_.size(); ++s) {
+    service_by_signal_[index(ledger.system.services[s].available)] = static_cast<std::int32_t>(s);
   }
 }
 
-void OwnedOutages::run_begins() {
+void OutageAttribution::on_run_begin() {
   std::fill(last_cause_.begin(), last_cause_.end(), kNoCause);
-  changed_.clear();
+  availability_changes_.clear();
 }
 
-void OwnedOutages::signal_changed(const Moment& moment, SignalId signal, bool value,
-                                  SlotId origin) {
-  const std::int32_t service = service_of_signal_[index(signal)];
-  if (service == kNotOurs) return;
+void OutageAttribution::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
+                                         SlotId root_cause) {
+  const std::int32_t service = service_by_signal_[index(signal)];
+  if (service == kNoService) return;
   const auto i = static_cast<std::uint32_t>(service);
   if (!value) {
-    last_cause_[i] =
-        ledger_.causes.find(moment, i, static_cast<std::uint32_t>(origin), Causes::Of::outage);
+    last_cause_[i] = ledger_.cause_finder.find_cause(
+        snapshot, i, static_cast<std::uint32_t>(root_cause), CauseFinder::Harm::outage_start);
   }
-  changed_.emplace_back(i, value);
+  availability_changes_.emplace_back(i, value);
 }
 
-void OwnedOutages::open(const Moment& moment) {
-  changed_.clear();
-  outages_.clear();
-  std::fill(past_.begin(), past_.end(), Past{});
-  for (std::uint32_t i = 0; i < past_.size(); ++i) {
-    if (moment.reading.value(ledger_.system.services[i].available)) continue;
-    outages_.push_back({.service = i, .since_s = moment.t_s, .cause = last_cause_[i]});
-    find_owner(outages_.back(), moment.reading);
-    find_single_owner(outages_.back());
-    judge(outages_.back(), moment);
-  }
-}
-
-void OwnedOutages::reopen(double t_s) {
-  std::fill(past_.begin(), past_.end(), Past{});
-  for (Outage& outage : outages_) {
-    outage.since_s = t_s;
-    outage.begins = false;
+void OutageAttribution::begin_trunk(const Snapshot& snapshot) {
+  availability_changes_.clear();
+  open_outages_.clear();
+  std::fill(history_.begin(), history_.end(), ServiceHistory{});
+  for (std::uint32_t i = 0; i < history_.size(); ++i) {
+    if (snapshot.state.value(ledger_.system.services[i].available)) continue;
+    open_outages_.push_back({.service = i, .start_s = snapshot.time_s, .cause = last_cause_[i]});
+    assign_multi_failure_owner(open_outages_.back(), snapshot.state);
+    assign_single_failure_owner(open_outages_.back());
+    update_accounting(open_outages_.back(), snapshot);
   }
 }
 
-void OwnedOutages::copy_from(const OwnedOutages& run, const Moment& moment) {
-  changed_.clear();
-  past_ = run.past_;
-  outages_ = run.outages_;
-  for (Outage& outage : outages_) {
-    outage.counted = false;
-    judge(outage, moment);
+void OutageAttribution::restart_counting(double t_s) {
+  std::fill(history_.begin(), history_.end(), ServiceHistory{});
+  for (Outage& outage : open_outages_) {
+    outage.start_s = t_s;
+    outage.has_observed_start = false;
   }
 }
 
-void OwnedOutages::look(const Moment& moment, Owner otherwise) {
-  for (const auto& [service, value] : changed_) {
+void OutageAttribution::copy_from(const OutageAttribution& trunk, const Snapshot& snapshot) {
+  availability_changes_.clear();
+  history_ = trunk.history_;
+  open_outages_ = trunk.open_outages_;
+  for (Outage& outage : open_outages_) {
+    outage.is_counted = false;
+    update_accounting(outage, snapshot);
+  }
+}
+
+void OutageAttribution::end_instant(const Snapshot& snapshot, HarmOwner default_owner) {
+  for (const auto& [service, value] : availability_changes_) {
     if (!value) {
-      outages_.push_back({.service = service,
-                          .since_s = moment.t_s,
-                          .cause = last_cause_[service],
-                          .begins = true,
-                          .is_first = !std::exchange(past_[service].had_outage, true),
-                          .owner = otherwise});
+      open_outages_.push_back(
+          {.service = service,
+           .start_s = snapshot.time_s,
+           .cause = last_cause_[service],
+           .has_observed_start = true,
+           .is_first_in_run = !std::exchange(history_[service].had_outage, true),
+           .owner = default_owner});
       continue;
     }
-    const auto ended = std::find_if(outages_.begin(), outages_.end(),
+    const auto ended = std::find_if(open_outages_.begin(), open_outages_.end(),
                                     [ended_service = service](const Outage& outage) {
                                       return outage.service == ended_service;
                                     });
-    if (ended == outages_.end()) continue;
-    end(*ended, moment.t_s);
-    outages_.erase(ended);
+    if (ended == open_outages_.end()) continue;
+    end_outage(*ended, snapshot.time_s);
+    open_outages_.erase(ended);
   }
-  changed_.clear();
-  for (Outage& outage : outages_) {
-    const bool needs_look = impaired_.all().size() > 1 || ledger_.found;
-    if (!outage.by_several && needs_look) find_owner(outage, moment.reading);
-    find_single_owner(outage);
-    judge(outage, moment);
+  availability_changes_.clear();
+  for (Outage& outage : open_outages_) {
+    const bool may_have_cut_set = impaired_.all().size() > 1 || ledger_.on_set_found;
+    if (!outage.is_multi_failure && may_have_cut_set)
+      assign_multi_failure_owner(outage, snapshot.state);
+    assign_single_failure_owner(outage);
+    update_accounting(outage, snapshot);
   }
 }
 
-/// Of a wait that is not usual: the impaired members of the group that waits, and the impaired
-/// parts that are members of no group, such as a witness or a link.
-CutSet OwnedOutages::behind_wait(std::size_t service, const CutSet& wait) {
+/// Returns the parts that cause a multi-failure delay: the impaired members of the waiting group,
+/// and impaired parts outside any group, such as a witness or a link. Empty for other delays.
+CutSet OutageAttribution::parts_behind_delay(std::size_t service, const CutSet& delay) {
   const auto& waits = ledger_.system.services[service].waits;
-  const bool has_signal = !wait.empty() && wait.front() - kWait < waits.size();
-  const SignalId signal = has_signal ? waits[wait.front() - kWait].signal : kNone<SignalId>;
+  const bool has_signal = !delay.empty() && delay.front() - kFirstWait < waits.size();
+  const SignalId signal = has_signal ? waits[delay.front() - kFirstWait].signal : kNone<SignalId>;
   const auto& groups = ledger_.system.groups;
-  const auto group = std::find_if(groups.begin(), groups.end(), [&](const CompiledGroup& each) {
-    return std::any_of(each.waits.begin(), each.waits.end(),
-                       [&](const auto& its) { return its.first == signal; });
-  });
-  if (group != groups.end() && group->buffer) {  // a queue is filled by the groups behind it
-    CutSet behind = ledger_.largest_impaired_group(impaired_);
-    if (!behind.empty()) return behind;
+  const auto group =
+      std::find_if(groups.begin(), groups.end(), [&](const CompiledGroup& candidate) {
+        return std::any_of(candidate.waits.begin(), candidate.waits.end(),
+                           [&](const auto& group_wait) { return group_wait.first == signal; });
+      });
+  if (group != groups.end() && group->queue) {  // a queue fills when its consumers are impaired
+    CutSet backends = ledger_.largest_impaired_group(impaired_);
+    if (!backends.empty()) return backends;
   }
-  if (ledger_.usual_waits.contains({service, wait})) return {};
-  const auto& is_member = ledger_.is_member[static_cast<std::size_t>(group - groups.begin())];
+  if (ledger_.single_failure_delays.contains({service, delay})) return {};
+  const auto& is_member = ledger_.is_group_member[static_cast<std::size_t>(group - groups.begin())];
   CutSet parts;
   for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (is_member[part.part] || !ledger_.is_member.back()[part.part]) parts.push_back(part.part);
+    if (is_member[part.id] || !ledger_.is_group_member.back()[part.id]) parts.push_back(part.id);
   }
   if (parts.size() > 1) return parts;
-  if (ledger_.learns_waits) ledger_.usual_waits.emplace(service, wait);
+  if (ledger_.is_learning_delays) ledger_.single_failure_delays.emplace(service, delay);
   return {};
 }
 
-/// The impaired parts are thinned, the oldest first.
-CutSet OwnedOutages::parts_of(const Outage& outage, const Reading& reading) {
-  down_.clear();
-  ledger_.owners.add_down(outage.service, reading, down_);
+/// Returns a minimal set of impaired parts that causes the outage. The oldest are dropped first.
+CutSet OutageAttribution::responsible_parts(const Outage& outage, const StateView& state_view) {
+  down_parts_.clear();
+  ledger_.owner_cut_finder.append_down(outage.service, state_view, down_parts_);
   for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (part.is_up) down_.push_back(part.part);
+    if (part.is_up) down_parts_.push_back(part.id);
   }
-  const auto age = [&](std::uint32_t c) {
+  const auto onset_order = [&](std::uint32_t c) {
     return std::pair(impaired_.owner_of(c).value_or(kBeforeTheRun), c);
   };
-  std::sort(down_.begin(), down_.end(), [&](auto a, auto b) { return age(a) < age(b); });
-  CutSet cut = ledger_.owners.thinned(outage.service, down_, reading);
+  std::sort(down_parts_.begin(), down_parts_.end(),
+            [&](auto a, auto b) { return onset_order(a) < onset_order(b); });
+  CutSet cut = ledger_.owner_cut_finder.minimal_cut(outage.service, down_parts_, state_view);
   const CompiledService& service = ledger_.system.services[outage.service];
   const auto& waits = service.waits;
   for (std::uint32_t& part : cut) {
-    if (part < kWait || part - kWait >= waits.size()) continue;
-    part = impaired_.away_by(waits[part - kWait].signal).value_or(part);
+    if (part < kFirstWait || part - kFirstWait >= waits.size()) continue;
+    part = impaired_.component_in_maintenance(waits[part - kFirstWait].signal).value_or(part);
   }
-  const auto is_wait = [](std::uint32_t part) { return part >= kWait; };
+  const auto is_wait = [](std::uint32_t part) { return part >= kFirstWait; };
   if (!std::all_of(cut.begin(), cut.end(), is_wait)) {
     std::erase_if(cut, is_wait);
   } else {
-    const CutSet wait = std::exchange(cut, {});
-    // Data are lost, and no part brings them back: of those that lacked theirs.
-    std::copy_if(down_.begin(), down_.end(), std::back_inserter(cut),
-                 [&](std::uint32_t c) { return !impaired_.has_data(c, reading); });
-    if (cut.empty() && wait.size() < 2) cut = behind_wait(outage.service, wait);
+    const CutSet delay = std::exchange(cut, {});
+    // No single recovery ends the outage. If data was lost, attribute it to the parts missing data.
+    std::copy_if(down_parts_.begin(), down_parts_.end(), std::back_inserter(cut),
+                 [&](std::uint32_t c) { return !impaired_.has_data(c, state_view); });
+    if (cut.empty() && delay.size() < 2) cut = parts_behind_delay(outage.service, delay);
   }
   std::sort(cut.begin(), cut.end());
   cut.erase(std::unique(cut.begin(), cut.end()), cut.end());
-  if (!cut.empty()) ledger_.add_surges(Harms::downtime(outage.service), impaired_, cut);
+  if (!cut.empty()) ledger_.add_surges(HarmIndex::downtime(outage.service), impaired_, cut);
   return cut;
 }
 
-void OwnedOutages::find_owner(Outage& outage, const Reading& reading) {
-  const CutSet parts = parts_of(outage, reading);
-  if (ledger_.found && !parts.empty()) ledger_.found(Harms::downtime(outage.service), parts);
-  const Owner owner = account_.owner_of(parts, impaired_);
+void OutageAttribution::assign_multi_failure_owner(Outage& outage, const StateView& state_view) {
+  const CutSet parts = responsible_parts(outage, state_view);
+  if (ledger_.on_set_found && !parts.empty())
+    ledger_.on_set_found(HarmIndex::downtime(outage.service), parts);
+  const HarmOwner owner = account_.owner_of(parts, impaired_);
   if (owner == kTrunk) return;
   outage.owner = owner;
-  outage.by_several = true;
-  outage.unlisted = owner == account_.holder && ledger_.is_listed && !ledger_.is_listed(parts);
+  outage.is_multi_failure = true;
+  outage.is_unlisted =
+      owner == account_.counted_owner && ledger_.is_planned_set && !ledger_.is_planned_set(parts);
 }
 
-void OwnedOutages::find_single_owner(Outage& outage) const {
-  if (outage.by_several) return;
-  outage.owner = episodes_.owner_of_single(root_of(ledger_.causes, outage.cause), outage.owner);
+void OutageAttribution::assign_single_failure_owner(Outage& outage) const {
+  if (outage.is_multi_failure) return;
+  outage.owner = episodes_.single_failure_owner(root_fault_of(ledger_.cause_finder, outage.cause),
+                                                outage.owner);
 }
 
-void OwnedOutages::judge(Outage& outage, const Moment& moment) {
-  ++ledger_.looks_at_outages;
-  const std::uint32_t cause =
-      ledger_.causes.find(moment, outage.service, outage.cause, Causes::Of::outage_so_far);
+void OutageAttribution::update_accounting(Outage& outage, const Snapshot& snapshot) {
+  ++ledger_.outage_update_count;
+  const std::uint32_t cause = ledger_.cause_finder.find_cause(
+      snapshot, outage.service, outage.cause, CauseFinder::Harm::ongoing_outage);
   if (cause != outage.cause) {
-    settle(outage, moment.t_s);
+    accumulate_downtime(outage, snapshot.time_s);
     outage.cause = cause;
   }
-  const bool ours = outage.owner == account_.holder;
-  ServiceTotals& seen = ledger_.services[outage.service];
-  if (ours != outage.counted) {
-    settle(outage, moment.t_s);
-    outage.counted = ours;
-    outage.counted_s = moment.t_s;
-    outage.kept.begin(moment.t_s);
-    if (ours && outage.begins && outage.since_s == moment.t_s) {
-      seen.outages += account_.weight;
-      if (outage.is_first) seen.first_outages += account_.weight;
+  const bool is_own = outage.owner == account_.counted_owner;
+  ServiceTotals& totals = ledger_.services[outage.service];
+  if (is_own != outage.is_counted) {
+    accumulate_downtime(outage, snapshot.time_s);
+    outage.is_counted = is_own;
+    outage.counted_until_s = snapshot.time_s;
+    outage.cut_set_tracker.begin_outage(snapshot.time_s);
+    if (is_own && outage.has_observed_start && outage.start_s == snapshot.time_s) {
+      totals.outages += account_.weight;
+      if (outage.is_first_in_run) totals.first_outages += account_.weight;
     }
   }
-  if (!ours || ledger_.found) return;  // a search needs no blame
-  const std::uint32_t work =
-      awaited_work(*ledger_.system.model, ledger_.system.services[outage.service], ledger_.causes,
-                   outage.cause, moment.reading);
-  if (work != outage.work) settle(outage, moment.t_s);
-  outage.work = work;
-  outage.kept.look(ledger_.cuts, outage.service, moment, seen.by_set, account_.weight);
+  if (!is_own || ledger_.on_set_found) return;  // a search needs no breakdown by cause
+  const std::uint32_t crew_phase =
+      awaited_crew_phase(*ledger_.system.model, ledger_.system.services[outage.service],
+                         ledger_.cause_finder, outage.cause, snapshot.state);
+  if (crew_phase != outage.crew_phase) accumulate_downtime(outage, snapshot.time_s);
+  outage.crew_phase = crew_phase;
+  outage.cut_set_tracker.update(ledger_.cut_finder, outage.service, snapshot,
+                                totals.downtime_by_cut_set, account_.weight);
 }
 
-double OwnedOutages::in_hours_s(double from_s, double to_s) const {
-  const auto& hours = ledger_.questions.hours;
-  return hours ? hours->counted_s(from_s, to_s) : to_s - from_s;
+double OutageAttribution::service_time_s(double from_s, double to_s) const {
+  const auto& hours = ledger_.measure_options.service_hours;
+  return hours ? hours->service_time_s(from_s, to_s) : to_s - from_s;
 }
 
-void OwnedOutages::settle(Outage& outage, double t_s) {
-  if (!outage.counted) return;
-  ServiceTotals& seen = ledger_.services[outage.service];
-  const double from_s = std::exchange(outage.counted_s, t_s);
-  const double time_s = account_.weight * (t_s - from_s);
-  outage.kept.settle(t_s, seen.by_set, account_.weight);
-  if (!(time_s > 0)) return;
-  ledger_.count(Harms::downtime(outage.service), account_, t_s - from_s);
-  if (outage.work != 0) seen.by_work[outage.work] += time_s;
-  seen.by_cause[outage.cause] += time_s;
-  seen.in_hours_s += account_.weight * in_hours_s(from_s, t_s);
-  if (const auto& priced = ledger_.system.services[outage.service].priced_hours)
-    seen.priced_s += account_.weight * priced->counted_s(from_s, t_s);
-  if (outage.unlisted) seen.unlisted_s += time_s;
+void OutageAttribution::accumulate_downtime(Outage& outage, double t_s) {
+  if (!outage.is_counted) return;
+  ServiceTotals& totals = ledger_.services[outage.service];
+  const double from_s = std::exchange(outage.counted_until_s, t_s);
+  const double weighted_s = account_.weight * (t_s - from_s);
+  outage.cut_set_tracker.accumulate(t_s, totals.downtime_by_cut_set, account_.weight);
+  if (!(weighted_s > 0)) return;
+  ledger_.add_harm(HarmIndex::downtime(outage.service), account_, t_s - from_s);
+  if (outage.crew_phase != 0) totals.downtime_by_crew_phase[outage.crew_phase] += weighted_s;
+  totals.downtime_by_cause[outage.cause] += weighted_s;
+  totals.service_hours_downtime_s += account_.weight * service_time_s(from_s, t_s);
+  if (const auto& priced_hours = ledger_.system.services[outage.service].priced_hours)
+    totals.priced_downtime_s += account_.weight * priced_hours->service_time_s(from_s, t_s);
+  if (outage.is_unlisted) totals.unlisted_downtime_s += weighted_s;
 }
 
-void OwnedOutages::settle(double t_s) {
-  for (Outage& outage : outages_) settle(outage, t_s);
+void OutageAttribution::accumulate_downtime(double t_s) {
+  for (Outage& outage : open_outages_) accumulate_downtime(outage, t_s);
 }
 
-/// The last owner counts the length of an outage, and the objectives that it misses.
-void OwnedOutages::end(Outage& outage, double t_s) {
-  settle(outage, t_s);
-  if (!outage.by_several) ledger_.has_single_outage = true;
-  const double length_s = t_s - outage.since_s;
-  if (outage.counted && outage.begins) {
-    ledger_.services[outage.service].lengths_s.push_back(
-        {length_s, account_.weight, outage.cut_off});
+/// Ends an outage. Its last owner counts its duration and the objectives that it violates.
+void OutageAttribution::end_outage(Outage& outage, double t_s) {
+  accumulate_downtime(outage, t_s);
+  if (!outage.is_multi_failure) ledger_.has_single_failure_outage = true;
+  const double duration_s = t_s - outage.start_s;
+  if (outage.is_counted && outage.has_observed_start) {
+    ledger_.services[outage.service].outage_durations_s.push_back(
+        {duration_s, account_.weight, outage.is_censored});
   }
-  if (ledger_.system.services[outage.service].part_of) return;
-  const ServiceObjectives asked =
-      ledger_.questions.of(ledger_.system.services[outage.service].name);
-  if (asked.rto_s && outage.begins && length_s > *asked.rto_s) {
-    account_.violate(Objective::rto, outage.owner, ledger_);
+  if (ledger_.system.services[outage.service].parent) return;
+  const ServiceObjectives objectives =
+      ledger_.measure_options.objectives_for(ledger_.system.services[outage.service].name);
+  if (objectives.rto_s && outage.has_observed_start && duration_s > *objectives.rto_s) {
+    account_.record_violation(Objective::rto, outage.owner, ledger_);
   }
-  if (!asked.availability) return;
-  double& down_s = past_[outage.service].down_s;
-  down_s += in_hours_s(outage.since_s, t_s);
+  if (!objectives.availability) return;
+  double& downtime_s = history_[outage.service].downtime_s;
+  downtime_s += service_time_s(outage.start_s, t_s);
   const double allowed_s =
-      (1.0 - *asked.availability) * in_hours_s(account_.opened_s, account_.horizon_s);
-  if (down_s > allowed_s) account_.violate(Objective::availability, outage.owner, ledger_);
+      (1.0 - *objectives.availability) * service_time_s(account_.count_start_s, account_.horizon_s);
+  if (downtime_s > allowed_s)
+    account_.record_violation(Objective::availability, outage.owner, ledger_);
 }
 
-void OwnedOutages::close(double t_s) {
-  for (Outage& outage : outages_) {
-    outage.cut_off = true;
-    end(outage, t_s);
+void OutageAttribution::end_run(double t_s) {
+  for (Outage& outage : open_outages_) {
+    outage.is_censored = true;
+    end_outage(outage, t_s);
   }
 }
 
-bool OwnedOutages::any_counted() const {
-  return std::any_of(outages_.begin(), outages_.end(),
-                     [](const Outage& outage) { return outage.counted; });
+bool OutageAttribution::is_counting_outage() const {
+  return std::any_of(open_outages_.begin(), open_outages_.end(),
+                     [](const Outage& outage) { return outage.is_counted; });
 }
 
-const Owner* OwnedOutages::owner_of(std::size_t service) const {
-  for (const Outage& outage : outages_) {
+const HarmOwner* OutageAttribution::owner_of(std::size_t service) const {
+  for (const Outage& outage : open_outages_) {
     if (outage.service == service) return &outage.owner;
   }
   return nullptr;

@@ -1,4 +1,4 @@
-// Owned outages: downtime, outages and their causes, counted by their owner.
+// Attributes outages to their owners, and counts their number, downtime and causes.
 #pragma once
 
 #include <cstdint>
@@ -9,74 +9,75 @@
 
 namespace nines {
 
-/// Where several parts together take a service down, the outage belongs to the oldest of them from
-/// then on. Parts whose recovery would not end the outage do not count. Any other outage belongs to
-/// the owner that `Episodes::owner_of_single` finds for it.
-class OwnedOutages {
+/// Once several parts together keep a service down, the outage belongs to the oldest of them. Parts
+/// whose recovery would not end the outage are ignored. Any other outage belongs to the owner that
+/// `EpisodeTracker::single_failure_owner` returns.
+class OutageAttribution {
  public:
-  OwnedOutages(Ledger& ledger, Account& account, const ImpairedParts& impaired,
-               const Episodes& episodes);
+  OutageAttribution(HarmLedger& ledger, HarmAccount& account, const ImpairedParts& impaired,
+                    const EpisodeTracker& episodes);
 
-  void run_begins();
-  void signal_changed(const Moment& moment, SignalId signal, bool value, SlotId origin);
-  void open(const Moment& moment);
-  /// The count begins anew, after a warm-up.
-  void reopen(double t_s);
-  void copy_from(const OwnedOutages& run, const Moment& moment);
-  /// After each instant. `otherwise`: the owner of new outages that need no second part.
-  void look(const Moment& moment, Owner otherwise);
-  /// Adds the downtime until now, before the weight changes.
-  void settle(double t_s);
-  /// At the horizon.
-  void close(double t_s);
+  void on_run_begin();
+  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value, SlotId root_cause);
+  void begin_trunk(const Snapshot& snapshot);
+  /// Restarts the count at `t_s`, the end of the warm-up.
+  void restart_counting(double t_s);
+  void copy_from(const OutageAttribution& trunk, const Snapshot& snapshot);
+  /// Opens and ends this instant's outages. New ones that need no second part get `default_owner`.
+  void end_instant(const Snapshot& snapshot, HarmOwner default_owner);
+  /// Adds the downtime up to `t_s` to the ledger. Call it before the weight changes.
+  void accumulate_downtime(double t_s);
+  /// Ends the outages in progress at the horizon, and marks them as censored.
+  void end_run(double t_s);
 
-  /// Whether an outage is under way that this account counts.
-  bool any_counted() const;
-  /// The owner of the outage of a service; null: the service is available.
-  const Owner* owner_of(std::size_t service) const;
+  /// Returns whether an outage that this account owns is in progress.
+  bool is_counting_outage() const;
+  /// Returns the owner of the service's current outage, or null if the service is available.
+  const HarmOwner* owner_of(std::size_t service) const;
 
  private:
-  static constexpr std::int32_t kNotOurs = -1;
+  static constexpr std::int32_t kNoService = -1;
   static constexpr auto kNoCause = static_cast<std::uint32_t>(kNone<SlotId>);
   struct Outage {
     std::uint32_t service = 0;
-    double since_s = 0.0;
+    double start_s = 0.0;
     std::uint32_t cause = 0;
-    bool begins = false;    ///< false: the outage was under way when the count began
-    bool is_first = false;  ///< of its run and service
-    Owner owner = kTrunk;
-    bool by_several = false;  ///< the owner is final
-    std::uint32_t work = 0;   ///< see `awaited_work`
-    bool cut_off = false;
-    bool unlisted = false;
-    bool counted = false;
-    double counted_s = 0.0;  ///< time up to which the downtime has been added
-    KeptDown kept = {};
+    bool has_observed_start = false;  ///< false if it was in progress when counting began
+    bool is_first_in_run = false;
+    HarmOwner owner = kTrunk;
+    bool is_multi_failure = false;  ///< several parts cause it, so `owner` is final
+    std::uint32_t crew_phase = 0;   ///< see `awaited_crew_phase`; 0: it waits for no crew
+    bool is_censored = false;
+    bool is_unlisted = false;
+    bool is_counted = false;
+    double counted_until_s = 0.0;  ///< downtime up to this time is in the ledger
+    CutSetTracker cut_set_tracker = {};
   };
-  /// Of a service since the count began, by any owner.
-  struct Past {
-    double down_s = 0.0;  ///< that counts against the objective
+  /// The outages of one service since counting began, whichever owner they had.
+  struct ServiceHistory {
+    double downtime_s = 0.0;  ///< that counts against the availability objective
     bool had_outage = false;
   };
-  CutSet behind_wait(std::size_t service, const CutSet& wait);
-  CutSet parts_of(const Outage& outage, const Reading& reading);
-  void find_owner(Outage& outage, const Reading& reading);
-  void find_single_owner(Outage& outage) const;
-  void judge(Outage& outage, const Moment& moment);
-  void settle(Outage& outage, double t_s);
-  void end(Outage& outage, double t_s);
-  double in_hours_s(double from_s, double to_s) const;
+  CutSet parts_behind_delay(std::size_t service, const CutSet& delay);
+  CutSet responsible_parts(const Outage& outage, const StateView& state_view);
+  void assign_multi_failure_owner(Outage& outage, const StateView& state_view);
+  void assign_single_failure_owner(Outage& outage) const;
+  void update_accounting(Outage& outage, const Snapshot& snapshot);
+  void accumulate_downtime(Outage& outage, double t_s);
+  void end_outage(Outage& outage, double t_s);
+  double service_time_s(double from_s, double to_s) const;
 
-  Ledger& ledger_;
-  Account& account_;
+  HarmLedger& ledger_;
+  HarmAccount& account_;
   const ImpairedParts& impaired_;
-  const Episodes& episodes_;
-  std::vector<std::int32_t> service_of_signal_;
-  std::vector<std::uint32_t> last_cause_;                ///< by service
-  std::vector<Past> past_;                               ///< by service
-  std::vector<std::pair<std::uint32_t, bool>> changed_;  ///< services, in this instant
-  std::vector<Outage> outages_;                          ///< under way
-  CutSet down_;
+  const EpisodeTracker& episodes_;
+  std::vector<std::int32_t> service_by_signal_;
+  std::vector<std::uint32_t> last_cause_;  ///< by service
+  std::vector<ServiceHistory> history_;    ///< by service
+  /// (service, is available) in the current instant.
+  std::vector<std::pair<std::uint32_t, bool>> availability_changes_;
+  std::vector<Outage> open_outages_;
+  CutSet down_parts_;
 };
 
 }  // namespace nines

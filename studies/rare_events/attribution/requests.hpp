@@ -1,4 +1,4 @@
-// Owned requests: failed requests, counted by their owner.
+// Attributes failed requests to their owners, and counts them.
 #pragma once
 
 #include <span>
@@ -9,46 +9,46 @@
 namespace nines {
 
 /// Requests that fail in an outage belong to the owner of the outage. Requests that fail while the
-/// service is up belong to the oldest of several impaired members of one group, or else as
-/// `Episodes::owner_of_single` says.
-class OwnedRequests {
+/// service is up belong to the oldest of several impaired members of one group, or else to the
+/// owner that `EpisodeTracker::single_failure_owner` returns.
+class RequestAttribution {
  public:
-  OwnedRequests(Ledger& ledger, const Account& account, const ImpairedParts& impaired,
-                const Episodes& episodes);
+  RequestAttribution(HarmLedger& ledger, const HarmAccount& account, const ImpairedParts& impaired,
+                     const EpisodeTracker& episodes);
 
-  void evaluated(const Moment& moment, EvaluationId evaluation, std::span<const double> numbers);
-  /// Starts a trunk or a branch in the state of `from`. Call `look` next.
-  void begin(const OwnedRequests& from);
-  /// Call after each instant.
-  void look(double t_s, const OwnedOutages& outages);
-  /// Counts the requests up to `t_s`. Call it before the weight changes.
-  void settle(double t_s);
-  /// Call when a new run begins.
-  void forget_owners();
-  /// Whether requests are failing that the holder owns now, or may own again.
-  bool may_count() const;
+  void on_numbers_change(const Snapshot& snapshot, EvaluationId evaluation,
+                         std::span<const double> numbers);
+  /// Starts a trunk or a branch in the state of `other`. Call `end_instant` next.
+  void copy_from(const RequestAttribution& other);
+  /// Decides who owns the requests that are failing now. Call it after each simulated instant.
+  void end_instant(double t_s, const OutageAttribution& outages);
+  /// Adds the failed requests up to `t_s` to the ledger. Call it before the weight changes.
+  void accumulate_requests(double t_s);
+  void reset_owners();
+  /// Returns whether requests are failing that this account owns now, or may own again.
+  bool may_own_failed_requests() const;
 
  private:
-  /// A service with a workload.
-  struct Load {
+  /// The failing requests of one service that has a workload.
+  struct ServiceLoad {
     std::size_t service = 0;
     double failing_per_s = 0.0;
-    std::uint32_t cause = 0;     ///< of the first request that failed; see Causes
-    bool has_risen = false;      ///< requests have begun to fail in this instant
-    Owner first_owner = kTrunk;  ///< of the first request; it keeps them after its episode ends
-    // Since `since_s_`.
+    std::uint32_t cause = 0;  ///< `CauseFinder` id of the cause of the first failed request
+    bool has_started_failing = false;  ///< in the current instant
+    HarmOwner first_owner = kTrunk;    ///< of the first failed request; outlasts its episode
+    // The following hold since `counted_until_s_`.
     double counted_per_s = 0.0;
     std::uint32_t counted_cause = 0;
-    bool is_degraded = false;  ///< the service is up
+    bool is_degraded = false;  ///< requests fail although the service is up
   };
-  Owner owner_while_up(Load& load, bool has_risen);
+  HarmOwner owner_while_up(ServiceLoad& load, bool has_started_failing);
 
-  Ledger& ledger_;
-  const Account& account_;
+  HarmLedger& ledger_;
+  const HarmAccount& account_;
   const ImpairedParts& impaired_;
-  const Episodes& episodes_;
-  std::vector<Load> loads_;
-  double since_s_ = 0.0;
+  const EpisodeTracker& episodes_;
+  std::vector<ServiceLoad> service_loads_;
+  double counted_until_s_ = 0.0;
 };
 
 }  // namespace nines

@@ -1,55 +1,56 @@
 #include "studies/report/lesson/sheets.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
 class SheetWriter {
  public:
-  SheetWriter(const Lesson& lesson, Language in) : say(in), language(in), lesson_(lesson) {
-    add("# " + in_markdown(lesson.title));
+  SheetWriter(const Lesson& lesson, Language output_language)
+      : i18n(output_language), language(output_language), lesson_(lesson) {
+    add("# " + escape_markdown(lesson.title));
   }
 
   void add(const std::string& paragraph) {
     if (!paragraph.empty()) sheet.markdown += paragraph + "\n\n";
   }
   void add_labelled(const std::string& label, const std::string& text) {
-    if (!text.empty()) add(fmt::format("**{}:** {}", label, in_markdown(text)));
+    if (!text.empty()) add(fmt::format("**{}:** {}", label, escape_markdown(text)));
   }
-  void add_drawing(const std::string& topology) {
-    const std::string name = fmt::format("drawing:{}", sheet.drawings.size());
-    sheet.drawings[name] = topology;
-    add(fmt::format("![{}]({})", say("The design", "구성도"), name));
+  void add_diagram(const std::string& yaml) {
+    const std::string name = fmt::format("drawing:{}", sheet.diagrams.size());
+    sheet.diagrams[name] = yaml;
+    add(fmt::format("![{}]({})", i18n("The design", "구성도"), name));
   }
-  void add_goals(const LessonStep& step, const Marking* marking) {
+  void add_goals(const LessonStep& step, const Grade* grade) {
     std::string list;
-    for (const auto& [text, met] : LessonWords(step, language).goals(marking))
-      list += fmt::format("{} {}  \n", !met ? "–" : *met ? "✓" : "✗", in_markdown(text));
+    for (const auto& [text, is_met] : LessonStepText(step, language).goal_lines(grade))
+      list += fmt::format("{} {}  \n", !is_met ? "–" : *is_met ? "✓" : "✗", escape_markdown(text));
     add(list);
   }
-  void add_about() {
-    add(in_markdown(lesson_.about));
-    add_labelled(say("Author", "작성자"), lesson_.author);
+  void add_introduction() {
+    add(escape_markdown(lesson_.description));
+    add_labelled(i18n("Author", "작성자"), lesson_.author);
   }
-  /// All that the class has before it answers.
-  void add_task(std::size_t number) {
-    const LessonStep& step = lesson_.steps[number];
-    add(fmt::format("## {}\\. {}", number + 1, in_markdown(step.title)));
+  /// Adds what students see before they answer: title, text, diagrams, question, choices and goals.
+  void add_task(std::size_t step_index) {
+    const LessonStep& step = lesson_.steps[step_index];
+    add(fmt::format("## {}\\. {}", step_index + 1, escape_markdown(step.title)));
     add(step.text);
-    if (step.design && (number == 0 || step.design != lesson_.steps[number - 1].design))
-      add_drawing(step.design->text);
-    if (step.deed == Deed::compare) {
-      add(say("It is compared with:", "비교할 설계:"));
-      add_drawing(step.other->text);
+    if (step.design && (step_index == 0 || step.design != lesson_.steps[step_index - 1].design))
+      add_diagram(step.design->yaml);
+    if (step.action == StepAction::compare) {
+      add(i18n("It is compared with:", "비교할 설계:"));
+      add_diagram(step.second_design->yaml);
     }
-    if (!step.question.empty()) add("**" + in_markdown(step.question) + "**");
+    if (!step.question.empty()) add("**" + escape_markdown(step.question) + "**");
     std::string answers;
     for (const LessonStep::Answer& answer : step.answers)
-      answers += "□ " + in_markdown(answer.text) + "  \n";
+      answers += "□ " + escape_markdown(answer.text) + "  \n";
     add(answers);
     add_goals(step, nullptr);
   }
 
-  Wording say;
+  Localiser i18n;
   Language language;
   LessonSheet sheet;
 
@@ -59,78 +60,85 @@ class SheetWriter {
 
 }  // namespace
 
-LessonSheet handout_of(const Lesson& lesson, Language language) {
+LessonSheet make_handout(const Lesson& lesson, Language language) {
   SheetWriter out(lesson, language);
   const std::string blank(48, '_');
-  out.add_about();
-  out.add_labelled(out.say("Name", "이름"), blank);
+  out.add_introduction();
+  out.add_labelled(out.i18n("Name", "이름"), blank);
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     out.add_task(i);
-    const Deed deed = lesson.steps[i].deed;
-    if (deed == Deed::none) continue;
-    out.add_labelled(is_exercise(deed) ? out.say("Answer", "답") : out.say("Seen", "결과"), blank);
+    const StepAction action = lesson.steps[i].action;
+    if (action == StepAction::none) continue;
+    out.add_labelled(is_exercise(action) ? out.i18n("Answer", "답") : out.i18n("Seen", "결과"),
+                     blank);
   }
   return out.sheet;
 }
 
-LessonSheet notes_of(const Lesson& lesson, Language language, const std::atomic<bool>& stopped) {
+LessonSheet make_teacher_notes(const Lesson& lesson, Language language,
+                               const std::atomic<bool>& cancelled) {
   SheetWriter out(lesson, language);
-  const Wording& say = out.say;
-  out.add(say("**Notes for the teacher**", "**교사용 해설**"));
-  out.add_about();
-  for (std::size_t i = 0; i < lesson.steps.size() && !stopped; ++i) {
+  const Localiser& i18n = out.i18n;
+  out.add(i18n("**Notes for the teacher**", "**교사용 해설**"));
+  out.add_introduction();
+  for (std::size_t i = 0; i < lesson.steps.size() && !cancelled; ++i) {
     const LessonStep& step = lesson.steps[i];
-    const LessonWords words(step, language);
+    const LessonStepText texts(step, language);
     out.add_task(i);
     for (std::size_t h = 0; h < step.hints.size(); ++h)
-      out.add(say("**Hint {}:** {}", "**힌트 {}:** {}", h + 1, step.hints[h]));
-    const Marking solved = marked_solution(step, stopped);
-    if (step.deed == Deed::design) {
-      out.add(step.other ? say("**A solution:**", "**정답 예:**")
-                         : say("**The design as it is given:**", "**주어진 설계:**"));
-      if (step.other) out.add_drawing(step.other->text);
-      out.add_goals(step, &solved);
+      out.add(i18n("**Hint {}:** {}", "**힌트 {}:** {}", h + 1, step.hints[h]));
+    const Grade solution_grade = grade_solution(step, cancelled);
+    if (step.action == StepAction::design_exercise) {
+      out.add(step.second_design ? i18n("**A solution:**", "**정답 예:**")
+                                 : i18n("**The design as it is given:**", "**주어진 설계:**"));
+      if (step.second_design) out.add_diagram(step.second_design->yaml);
+      out.add_goals(step, &solution_grade);
     } else if (step.is_scored()) {
-      out.add_labelled(say("Right", "정답"),
-                       solved.is_right ? words.solution(solved.seen) : say("no answer", "없음"));
+      out.add_labelled(i18n("Right", "정답"), solution_grade.is_correct
+                                                  ? texts.solution_text(solution_grade.result)
+                                                  : i18n("no answer", "없음"));
     }
-    if (step.deed != Deed::find) out.add_labelled(say("Seen", "결과"), words.shown(solved.seen));
-    out.add(words.explanation(solved.seen));
+    if (step.action != StepAction::find_exercise)
+      out.add_labelled(i18n("Seen", "결과"), texts.result_text(solution_grade.result));
+    out.add(texts.explanation_markdown(solution_grade.result));
   }
   return out.sheet;
 }
 
-LessonSheet last_page_of(const Lesson& lesson, const Homework& homework, const Markings& markings,
-                         Language language) {
+LessonSheet make_score_sheet(const Lesson& lesson, const Homework& homework,
+                             const StepGrades& grades, Language language) {
   SheetWriter out(lesson, language);
-  const Wording& say = out.say;
-  const Score score = score_of(lesson, homework, markings);
-  out.add("## " + (homework.name.empty() ? "" : in_markdown(homework.name) + ": ") +
-          say("{} of {} right", "{1}문제 중 {0}문제 정답", score.points, score.of));
+  const Localiser& i18n = out.i18n;
+  const Score score = compute_score(lesson, homework, grades);
+  out.add("## " +
+          (homework.student_name.empty() ? "" : escape_markdown(homework.student_name) + ": ") +
+          i18n("{} of {} right", "{1}문제 중 {0}문제 정답", score.points, score.max_points));
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const LessonStep& step = lesson.steps[i];
     const Attempt& attempt = homework.attempts[i];
-    const std::optional<Marking>& marking = markings[i];
+    const std::optional<Grade>& grade = grades[i];
     if (!step.is_scored()) continue;
-    const LessonWords words(step, language);
-    const char* const sign = earns_point(attempt, marking)      ? "✓"
-                             : counts(step, marking) && marking ? "✗"
-                                                                : "–";
-    out.add(fmt::format("### {} {}\\. {}", sign, i + 1, in_markdown(step.title)));
-    out.add_labelled(say("Asked", "문제"), step.question);
-    out.add_goals(step, marking ? &*marking : nullptr);
-    const std::string answer = marking ? words.answered(attempt, *marking) : "";
-    const std::string effort = words.effort(attempt);
-    out.add_labelled(say("Answered", "답"), (answer.empty() ? say("nothing", "없음") : answer) +
-                                                (effort.empty() ? "" : " (" + effort + ")"));
-    if (!attempt.design.empty()) out.add_drawing(attempt.design);
-    // An exercise that is not solved keeps its solution to itself.
-    if (!marking || (is_exercise(step.deed) && !marking->is_right)) continue;
-    if (!marking->is_right) out.add_labelled(say("Right", "정답"), words.solution(marking->seen));
-    if (step.deed != Deed::find) out.add_labelled(say("Seen", "결과"), words.shown(marking->seen));
-    out.add(words.explanation(marking->seen));
+    const LessonStepText texts(step, language);
+    const char* const mark = earns_point(attempt, grade)                  ? "✓"
+                             : counts_towards_score(step, grade) && grade ? "✗"
+                                                                          : "–";
+    out.add(fmt::format("### {} {}\\. {}", mark, i + 1, escape_markdown(step.title)));
+    out.add_labelled(i18n("Asked", "문제"), step.question);
+    out.add_goals(step, grade ? &*grade : nullptr);
+    const std::string answer = grade ? texts.answer_text(attempt, *grade) : "";
+    const std::string effort = texts.effort_text(attempt);
+    out.add_labelled(i18n("Answered", "답"), (answer.empty() ? i18n("nothing", "없음") : answer) +
+                                                 (effort.empty() ? "" : " (" + effort + ")"));
+    if (!attempt.design_yaml.empty()) out.add_diagram(attempt.design_yaml);
+    // Do not reveal the solution of an exercise that the student has not solved.
+    if (!grade || (is_exercise(step.action) && !grade->is_correct)) continue;
+    if (!grade->is_correct)
+      out.add_labelled(i18n("Right", "정답"), texts.solution_text(grade->result));
+    if (step.action != StepAction::find_exercise)
+      out.add_labelled(i18n("Seen", "결과"), texts.result_text(grade->result));
+    out.add(texts.explanation_markdown(grade->result));
   }
   return out.sheet;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,22 +1,23 @@
-// The sheets of a lesson, as Markdown: a handout, notes for the teacher, and the last page.
+// The printable sheets of a lesson, as Markdown: handout, teacher's notes and score sheet.
 #pragma once
 
-#include "studies/report/lesson/words.hpp"
+#include "studies/report/lesson/step_text.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
 struct LessonSheet {
   std::string markdown;
-  /// Texts of topologies, by the names under which the Markdown has them as pictures.
-  std::map<std::string, std::string> drawings = {};
+  /// The YAML of each topology diagram, keyed by the image name that `markdown` uses for it.
+  std::map<std::string, std::string> diagrams = {};
 };
 
-/// Texts, drawings, questions and goals; no answer.
-LessonSheet handout_of(const Lesson& lesson, Language language);
-/// The same with what each step shows, the right answers, hints and solutions. It simulates.
-LessonSheet notes_of(const Lesson& lesson, Language language, const std::atomic<bool>& stopped);
-/// What was asked, answered and seen, and the score.
-LessonSheet last_page_of(const Lesson& lesson, const Homework& homework, const Markings& markings,
-                         Language language);
+/// Returns the student handout: texts, diagrams, questions and goals, without the answers.
+LessonSheet make_handout(const Lesson& lesson, Language language);
+/// Returns the tasks with their hints, solutions and results. Runs the simulations of the steps.
+LessonSheet make_teacher_notes(const Lesson& lesson, Language language,
+                               const std::atomic<bool>& cancelled);
+/// Returns the student's score, with the question, answer and result of each scored step.
+LessonSheet make_score_sheet(const Lesson& lesson, const Homework& homework,
+                             const StepGrades& grades, Language language);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,4 +1,4 @@
-// The drawings of the report, as SVG that is 284 units wide. Hatched is expected, full is paid.
+// The charts of the purchase report, as inline SVG. Solid bars are spending; hatched ones, losses.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -6,230 +6,232 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/purchase/sections.hpp"
 
-namespace nines::cli::sheet {
+namespace nines::report::purchase {
 namespace {
 
-constexpr double kWide = 284.0;
-constexpr double kHalf = 146.0;  // from one design to the next
-constexpr const char* kPick = "#0b5573";
-constexpr const char* kOther = "#8b959d";
-constexpr const char* kMiss = "#b4451c";
-constexpr std::array kYearColours{"#c9d6dc", "#5f93a8", kMiss};
+constexpr double kChartWidth = 284.0;
+constexpr double kPanelStride = 146.0;  // horizontal offset between the panels of two designs
+constexpr const char* kChosenColour = "#0b5573";
+constexpr const char* kOtherColour = "#8b959d";
+constexpr const char* kMissColour = "#b4451c";
+constexpr std::array kYearColours{"#c9d6dc", "#5f93a8", kMissColour};
 
-struct Point {
-  double x = 0.0;
-  double y = 0.0;
-};
-struct Box {
-  Point at;
-  double wide = 0.0;
-  double high = 0.0;
-  bool touches(const Box& b) const {
-    return at.x < b.at.x + b.wide && b.at.x < at.x + wide && at.y < b.at.y + b.high &&
-           b.at.y < at.y + high;
-  }
-};
-
-std::string label(Point at, const std::string& html, const char* anchor = "start",
-                  const char* kind = "") {
-  return fmt::format(R"(<text x="{:.1f}" y="{:.1f}" text-anchor="{}" class="{}">{}</text>)", at.x,
-                     at.y, anchor, kind, html);
-}
-std::string rectangle(const Box& box, const char* fill) {
-  return fmt::format(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" fill="{}"/>)",
-                     box.at.x, box.at.y, box.wide, box.high, fill);
-}
-std::string dot(Point at, double radius, const char* fill) {
-  return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="{}" fill="{}"/>)", at.x, at.y, radius,
-                     fill);
-}
-std::string drawing(const std::string& title, const std::string& note, double high,
-                    const std::string& shapes) {
-  return tag("figure",
-             tag("figcaption", title + tag("small", note)) +
-                 fmt::format(R"(<svg viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
-                             kWide, high, title, shapes));
+bool boxes_overlap(const Box& a, const Box& b) {
+  return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
 }
 
-/// 1, 2 or 5 times a power of ten, at least so large.
-double round_step(double least) {
-  const double power = std::pow(10.0, std::floor(std::log10(least)));
-  for (const double times : {1.0, 2.0, 5.0}) {
-    if (times * power >= least) return times * power;
+std::string chart_label(Point at, const std::string& html, const char* anchor = "start",
+                        const char* css_class = "") {
+  return svg_text(at, html, fmt::format(R"(text-anchor="{}" class="{}")", anchor, css_class));
+}
+
+std::string fill(const char* colour) { return fmt::format(R"(fill="{}")", colour); }
+
+std::string figure_html(const std::string& title, const std::string& note, double height,
+                        const std::string& shapes) {
+  return html_tag("figure",
+                  html_tag("figcaption", title + html_tag("small", note)) +
+                      fmt::format(R"(<svg viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
+                                  kChartWidth, height, title, shapes));
+}
+
+/// Returns the smallest step >= `min_step` that is 1, 2 or 5 times a power of ten.
+double round_step(double min_step) {
+  const double power = std::pow(10.0, std::floor(std::log10(min_step)));
+  for (const double factor : {1.0, 2.0, 5.0}) {
+    if (factor * power >= min_step) return factor * power;
   }
   return 10.0 * power;
 }
 
-/// The lead and the runner-up, as far as their years are known.
-std::vector<const Candidate*> two_designs(const Phrasing& p) {
-  std::vector<const Candidate*> two;
-  for (const Candidate* const design : {p.lead(), p.at(p.purchase.runner_up)}) {
+/// Returns the best design and the runner-up, stopping at the first that has no yearly forecast.
+std::vector<const CandidateDesign*> best_and_runner_up(const PurchaseFormat& p) {
+  std::vector<const CandidateDesign*> designs;
+  for (const CandidateDesign* const design : {p.best(), p.design_at(p.purchase.runner_up)}) {
     if (design == nullptr || design->years.empty()) break;
-    two.push_back(design);
+    designs.push_back(design);
   }
-  return two;
+  return designs;
 }
 
-std::string name_above(const Phrasing& p, const Candidate& design, double x) {
-  return p.is_single() ? ""
-                       : label({x, 9}, safe(p.short_name(design)), "start",
-                               &design == p.lead() ? "pick" : "");
+std::string panel_title(const PurchaseFormat& p, const CandidateDesign& design, double x) {
+  return p.is_single_design() ? ""
+                              : chart_label({x, 9}, escape_html(p.short_name(design)), "start",
+                                            &design == p.best() ? "pick" : "");
 }
 
-/// Payments to the right, downtime upwards.
-class Plane {
+/// A scatter plot of designs, with spending on the x axis and downtime on the y axis.
+class CostDowntimePlot {
  public:
-  static constexpr Box kArea{{40, 18}, 236, 150};
+  static constexpr Box kPlotArea{40, 18, 236, 150};
 
-  Plane(const Phrasing& p, const std::vector<const Candidate*>& designs) : p_(p) {
-    double least = HUGE_VAL;
-    double most = 0.0;
-    for (const Candidate* const d : designs) {
-      least = std::min(least, d->costs.paid());
-      most = std::max(most, d->costs.paid());
-      top_s_ = std::max(top_s_, 1.15 * d->down_s.value);
+  CostDowntimePlot(const PurchaseFormat& p, const std::vector<const CandidateDesign*>& designs)
+      : format_(p) {
+    double lowest = HUGE_VAL;
+    double highest = 0.0;
+    for (const CandidateDesign* const d : designs) {
+      lowest = std::min(lowest, d->costs.spending());
+      highest = std::max(highest, d->costs.spending());
+      max_downtime_s_ = std::max(max_downtime_s_, 1.15 * d->downtime_per_year_s.value);
     }
-    if (p.purchase.allowance_s.value_or(0.0) > 0) top_s_ = 2 * p.purchase.allowance_s.value_or(0.0);
-    const double spread = std::max({most - least, 0.05 * most, 4.0});
-    step_ = round_step(1.2 * spread * (width_of(money(most)) + 12) / kArea.wide);
-    left_ = std::max(0.0, least - 0.1 * spread);
-    right_ = most + 0.1 * spread;
+    if (p.purchase.downtime_budget_s.value_or(0.0) > 0)
+      max_downtime_s_ = 2 * p.purchase.downtime_budget_s.value_or(0.0);
+    const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
+    spending_step_ =
+        round_step(1.2 * spread * (text_width(format_money(highest)) + 12) / kPlotArea.width);
+    min_spending_ = std::max(0.0, lowest - 0.1 * spread);
+    max_spending_ = highest + 0.1 * spread;
   }
 
-  std::string axes() {
-    const Wording& say = p_.say;
+  std::string draw_axes() {
+    const Localiser& i18n = format_.i18n;
     const double bottom = y_of(0);
     std::string out;
-    std::string over_lines;
-    if (const std::optional<double> allowed_s = p_.purchase.allowance_s) {
-      const double y = y_of(*allowed_s);
-      const std::string words = say("allowed: {}", "허용: {}", p_.exact_time(*allowed_s));
-      out += rectangle({kArea.at, kArea.wide, y - kArea.at.y}, "#f7e6de") +
-             rectangle({{kArea.at.x, y - 0.6}, kArea.wide, 1.2}, kMiss);
-      over_lines = label({kArea.at.x + kArea.wide - 3, y - 4}, words, "end", "miss");
-      taken_.push_back({{kArea.at.x + kArea.wide - width_of(words), y - 14}, width_of(words), 15});
-    }
-    const double unit_s = top_s_ > 6 * 86400  ? 86400
-                          : top_s_ > 3 * 3600 ? 3600
-                          : top_s_ > 180      ? 60
-                                              : 1;
-    const double step_s = unit_s * round_step(top_s_ / unit_s / 4);
-    for (int i = 0; i * step_s <= top_s_; ++i) {
-      const double y = y_of(i * step_s);
+    std::string budget_label;
+    if (const std::optional<double> budget_s = format_.purchase.downtime_budget_s) {
+      const double y = y_of(*budget_s);
+      const std::string text = i18n("allowed: {}", "허용: {}", format_.exact_duration(*budget_s));
       out +=
-          rectangle({{kArea.at.x, y}, kArea.wide, i == 0 ? 0.9 : 0.4},
-                    i == 0 ? "#1b2228" : "#cdd4d9") +
-          label({kArea.at.x - 4, y + 3.5}, i == 0 ? "0" : p_.exact_time(i * step_s), "end", "soft");
+          svg_rect({kPlotArea.x, kPlotArea.y, kPlotArea.width, y - kPlotArea.y}, fill("#f7e6de")) +
+          svg_rect({kPlotArea.x, y - 0.6, kPlotArea.width, 1.2}, fill(kMissColour));
+      budget_label = chart_label({kPlotArea.x + kPlotArea.width - 3, y - 4}, text, "end", "miss");
+      occupied_.push_back(
+          {kPlotArea.x + kPlotArea.width - text_width(text), y - 14, text_width(text), 15});
     }
-    for (auto i = std::llround(std::ceil(left_ / step_)); static_cast<double>(i) * step_ <= right_;
-         ++i) {
-      const double amount = static_cast<double>(i) * step_;
-      out += rectangle({{x_of(amount), bottom}, 0.6, 4}, "#1b2228") +
-             label({x_of(amount), bottom + 14}, money(amount), "middle", "soft");
+    const double unit_s = max_downtime_s_ > 6 * 86400  ? 86400
+                          : max_downtime_s_ > 3 * 3600 ? 3600
+                          : max_downtime_s_ > 180      ? 60
+                                                       : 1;
+    const double step_s = unit_s * round_step(max_downtime_s_ / unit_s / 4);
+    for (int i = 0; i * step_s <= max_downtime_s_; ++i) {
+      const double y = y_of(i * step_s);
+      out += svg_rect({kPlotArea.x, y, kPlotArea.width, i == 0 ? 0.9 : 0.4},
+                      fill(i == 0 ? "#1b2228" : "#cdd4d9")) +
+             chart_label({kPlotArea.x - 4, y + 3.5},
+                         i == 0 ? "0" : format_.exact_duration(i * step_s), "end", "soft");
     }
-    return out + over_lines +
-           label({kArea.at.x, 9}, say("Down in an average year", "연평균 중단"), "start", "soft") +
-           label({kArea.at.x + kArea.wide, bottom + 27},
-                 say("{} paid in {}", "{1} 동안 낼 돈({0})", safe(p_.purchase.currency),
-                     p_.lifetime()),
-                 "end", "soft");
+    for (auto i = std::llround(std::ceil(min_spending_ / spending_step_));
+         static_cast<double>(i) * spending_step_ <= max_spending_; ++i) {
+      const double amount = static_cast<double>(i) * spending_step_;
+      out += svg_rect({x_of(amount), bottom, 0.6, 4}, fill("#1b2228")) +
+             chart_label({x_of(amount), bottom + 14}, format_money(amount), "middle", "soft");
+    }
+    return out + budget_label +
+           chart_label({kPlotArea.x, 9}, i18n("Down in an average year", "연평균 중단"), "start",
+                       "soft") +
+           chart_label({kPlotArea.x + kPlotArea.width, bottom + 27},
+                       i18n("{} paid in {}", "{1} 동안 낼 돈({0})",
+                            escape_html(format_.purchase.currency), format_.lifetime_text()),
+                       "end", "soft");
   }
 
-  /// A design above the plane is a triangle on its upper edge.
-  std::string mark(const Candidate& design) {
+  /// Draws a design as a dot or, if its downtime is off the scale, as a triangle on the top edge.
+  std::string draw_marker(const CandidateDesign& design) {
     const Point at = point_of(design);
-    const bool is_chosen = &design == p_.lead() && p_.is_decided();
-    const char* const colour = is_chosen                           ? kPick
-                               : design.fitness == Fitness::misses ? kMiss
-                                                                   : kOther;
-    taken_.push_back({{at.x - 3, at.y - 3}, 6, 6});
-    if (design.down_s.value <= top_s_) return dot(at, is_chosen ? 5 : 3.4, colour);
-    return fmt::format(R"(<path d="M{:.1f} {:.1f}l4.5 8h-9z" fill="{}"/>)", at.x, at.y - 4, colour);
+    const bool is_chosen = &design == format_.best() && format_.is_decided();
+    const char* const colour = is_chosen                                 ? kChosenColour
+                               : design.compliance == Compliance::misses ? kMissColour
+                                                                         : kOtherColour;
+    occupied_.push_back({at.x - 3, at.y - 3, 6, 6});
+    if (design.downtime_per_year_s.value <= max_downtime_s_)
+      return svg_circle(at, is_chosen ? 5 : 3.4, fill(colour));
+    return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4), fill(colour));
   }
 
-  /// Empty: there is no room at the point.
-  std::string name(const Candidate& design) {
+  /// Draws the design's name next to its marker. Returns "" if there is no free space.
+  std::string draw_label(const CandidateDesign& design) {
     const Point at = point_of(design);
-    std::string words = safe(p_.short_name(design));
-    if (design.down_s.value > top_s_) words += ": " + p_.time(design.down_s.value);
-    const double wide = width_of(words);
-    const double middle =
-        std::clamp(at.x - wide / 2, kArea.at.x, std::max(kArea.at.x, kWide - wide));
+    std::string text = escape_html(format_.short_name(design));
+    if (design.downtime_per_year_s.value > max_downtime_s_)
+      text += ": " + format_.duration(design.downtime_per_year_s.value);
+    const double width = text_width(text);
+    const double centred_x =
+        std::clamp(at.x - width / 2, kPlotArea.x, std::max(kPlotArea.x, kChartWidth - width));
     for (const Point corner :
-         {Point{middle, at.y - 18}, Point{middle, at.y + 5}, Point{at.x + 7, at.y - 6},
-          Point{at.x - 7 - wide, at.y - 6}, Point{middle, at.y + 17}}) {
-      const Box box{corner, wide, 12};
-      const bool inside = corner.x >= kArea.at.x && corner.x + wide <= kWide && corner.y >= 11 &&
-                          corner.y + 12 <= y_of(0);
-      if (!inside || std::ranges::any_of(taken_, [&](const Box& b) { return b.touches(box); }))
+         {Point{centred_x, at.y - 18}, Point{centred_x, at.y + 5}, Point{at.x + 7, at.y - 6},
+          Point{at.x - 7 - width, at.y - 6}, Point{centred_x, at.y + 17}}) {
+      const Box box{corner.x, corner.y, width, 12};
+      const bool inside = corner.x >= kPlotArea.x && corner.x + width <= kChartWidth &&
+                          corner.y >= 11 && corner.y + 12 <= y_of(0);
+      if (!inside ||
+          std::ranges::any_of(occupied_, [&](const Box& b) { return boxes_overlap(b, box); }))
         continue;
-      taken_.push_back(box);
-      return label({corner.x + wide / 2, corner.y + 9.5}, words, "middle",
-                   &design == p_.lead() ? "pick" : "");
+      occupied_.push_back(box);
+      return chart_label({corner.x + width / 2, corner.y + 9.5}, text, "middle",
+                         &design == format_.best() ? "pick" : "");
     }
     return {};
   }
 
  private:
-  static double width_of(const std::string& words) {
-    return 6.2 * static_cast<double>(columns(words));
+  static double text_width(const std::string& text) {
+    return 6.2 * static_cast<double>(character_count(text));
   }
-  double x_of(double paid) const {
-    return kArea.at.x + kArea.wide * (paid - left_) / (right_ - left_);
+  double x_of(double spending) const {
+    return kPlotArea.x +
+           kPlotArea.width * (spending - min_spending_) / (max_spending_ - min_spending_);
   }
-  double y_of(double down_s) const {
-    return kArea.at.y + kArea.high * (1 - std::min(1.0, down_s / top_s_));
+  double y_of(double downtime_s) const {
+    return kPlotArea.y + kPlotArea.height * (1 - std::min(1.0, downtime_s / max_downtime_s_));
   }
-  Point point_of(const Candidate& d) const { return {x_of(d.costs.paid()), y_of(d.down_s.value)}; }
+  Point point_of(const CandidateDesign& d) const {
+    return {x_of(d.costs.spending()), y_of(d.downtime_per_year_s.value)};
+  }
 
-  const Phrasing& p_;
-  double top_s_ = 1.0;
-  double left_ = 0.0;
-  double right_ = 1.0;
-  double step_ = 1.0;
-  std::vector<Box> taken_;
+  const PurchaseFormat& format_;
+  double max_downtime_s_ = 1.0;
+  double min_spending_ = 0.0;
+  double max_spending_ = 1.0;
+  double spending_step_ = 1.0;
+  std::vector<Box> occupied_;
 };
 
-/// By largest remainder; a share below half a dot gets none.
-std::array<int, 3> dots_of(const std::array<Estimate, 3>& shares) {
+/// Splits 100 dots among the shares by largest remainder. A share below half a dot gets none.
+std::array<int, 3> allocate_dots(const std::array<Estimate, 3>& shares) {
   std::array<int, 3> dots{};
-  for (int given = 0; given < 100; ++given) {
-    const auto owed = [&](std::size_t i) {
+  for (int allocated = 0; allocated < 100; ++allocated) {
+    const auto remainder = [&](std::size_t i) {
       return shares.at(i).value < 0.005 ? -HUGE_VAL : 100 * shares.at(i).value - dots.at(i);
     };
     std::size_t next = 0;
-    for (std::size_t i = 1; i < dots.size(); ++i) next = owed(i) > owed(next) ? i : next;
+    for (std::size_t i = 1; i < dots.size(); ++i) next = remainder(i) > remainder(next) ? i : next;
     ++dots.at(next);
   }
   return dots;
 }
 
-std::string hundred_dots(const Phrasing& p, const YearOdds& odds, double x) {
-  const Wording& say = p.say;
-  const std::optional<double> allowed_s = p.purchase.allowance_s;
-  const std::array shares{odds.calm, odds.within, odds.above};
-  const std::array<int, 3> dots = dots_of(shares);
-  const std::array words{say("up to {} down", "중단 {} 이하",
-                             p.exact_time(std::min(kCalmYear_s, allowed_s.value_or(kCalmYear_s)))),
-                         allowed_s ? say("up to {}", "중단 {} 이하", p.exact_time(*allowed_s))
-                                   : say("longer", "그 이상"),
-                         say("more than allowed", "허용치 초과")};
+std::string draw_dot_grid(const PurchaseFormat& p, const YearProbabilities& probabilities,
+                          double x) {
+  const Localiser& i18n = p.i18n;
+  const std::optional<double> budget_s = p.purchase.downtime_budget_s;
+  const std::array shares{probabilities.quiet, probabilities.within_budget,
+                          probabilities.over_budget};
+  const std::array<int, 3> dots = allocate_dots(shares);
+  const std::array legend{i18n("up to {} down", "중단 {} 이하",
+                               p.exact_duration(std::min(kQuietYearDowntime_s,
+                                                         budget_s.value_or(kQuietYearDowntime_s)))),
+                          budget_s ? i18n("up to {}", "중단 {} 이하", p.exact_duration(*budget_s))
+                                   : i18n("longer", "그 이상"),
+                          i18n("more than allowed", "허용치 초과")};
   std::string out;
   int drawn = 0;
   double y = 61;
-  for (std::size_t kind = 0; kind < dots.size(); ++kind) {
-    for (int i = 0; i < dots.at(kind); ++i, ++drawn) {
+  for (std::size_t outcome = 0; outcome < dots.size(); ++outcome) {
+    for (int i = 0; i < dots.at(outcome); ++i, ++drawn) {
       const int row = drawn / 20;
-      out += dot({x + 3 + 6.8 * (drawn % 20), 18 + 7.0 * row}, 2.8, kYearColours.at(kind));
+      out += svg_circle({x + 3 + 6.8 * (drawn % 20), 18 + 7.0 * row}, 2.8,
+                        fill(kYearColours.at(outcome)));
     }
-    if ((kind == 2 && !allowed_s) || (kind == 1 && allowed_s && *allowed_s <= kCalmYear_s))
+    if ((outcome == 2 && !budget_s) ||
+        (outcome == 1 && budget_s && *budget_s <= kQuietYearDowntime_s))
       continue;
-    const std::string none =
-        fmt::format("&lt;{}", std::max(1.0, std::ceil(100 * shares.at(kind).high)));
-    out += dot({x + 3, y - 3.5}, 2.8, kYearColours.at(kind)) +
-           label({x + 28, y}, dots.at(kind) > 0 ? std::to_string(dots.at(kind)) : none, "end",
-                 "bold") +
-           label({x + 32, y}, words.at(kind));
+    const std::string upper_limit =
+        fmt::format("&lt;{}", std::max(1.0, std::ceil(100 * shares.at(outcome).high)));
+    out += svg_circle({x + 3, y - 3.5}, 2.8, fill(kYearColours.at(outcome))) +
+           chart_label({x + 28, y},
+                       dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit, "end",
+                       "bold") +
+           chart_label({x + 32, y}, legend.at(outcome));
     y += 12;
   }
   return out;
@@ -237,112 +239,121 @@ std::string hundred_dots(const Phrasing& p, const YearOdds& odds, double x) {
 
 }  // namespace
 
-std::string cost_against_downtime(const Phrasing& p) {
-  std::vector<const Candidate*> designs;
-  for (const Candidate& design : p.purchase.designs) {
-    const bool is_shown =
-        design.is_compared || (p.purchase.runs_compared == 0 && design.planned.on_front);
-    if (design.has_figures() && (is_shown || &design == p.lead())) designs.push_back(&design);
+std::string cost_vs_downtime_chart(const PurchaseFormat& p) {
+  std::vector<const CandidateDesign*> designs;
+  for (const CandidateDesign& design : p.purchase.designs) {
+    const bool is_shown = design.is_in_comparison ||
+                          (p.purchase.comparison_runs == 0 && design.assessment.is_pareto_optimal);
+    if (design.has_estimates() && (is_shown || &design == p.best())) designs.push_back(&design);
   }
   if (designs.size() < 2) return {};
-  std::ranges::stable_sort(designs, {}, [&](const Candidate* d) {
-    return std::pair(d != p.lead(), std::fabs(d->costs.paid() - p.lead()->costs.paid()));
+  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
+    return std::pair(d != p.best(), std::fabs(d->costs.spending() - p.best()->costs.spending()));
   });
-  Plane plane(p, designs);
-  std::string shapes = plane.axes();
-  for (const Candidate* const design : designs)
-    shapes += design == p.lead() ? "" : plane.mark(*design);
-  shapes += plane.mark(*p.lead());  // on top
-  for (const Candidate* const design : designs) shapes += plane.name(*design);
-  const std::size_t all = p.purchase.designs.size();
-  return drawing(p.say("What it costs, and how long it is down", "비용과 중단 시간"),
-                 designs.size() < all
-                     ? p.say("{} of {} designs", "{1}개 안 중 {0}개", designs.size(), all)
-                     : "",
-                 198, shapes);
+  CostDowntimePlot plot(p, designs);
+  std::string shapes = plot.draw_axes();
+  for (const CandidateDesign* const design : designs)
+    shapes += design == p.best() ? "" : plot.draw_marker(*design);
+  shapes += plot.draw_marker(*p.best());  // drawn last, so that it is on top
+  for (const CandidateDesign* const design : designs) shapes += plot.draw_label(*design);
+  const std::size_t design_count = p.purchase.designs.size();
+  return figure_html(p.i18n("What it costs, and how long it is down", "비용과 중단 시간"),
+                     designs.size() < design_count ? p.i18n("{} of {} designs", "{1}개 안 중 {0}개",
+                                                            designs.size(), design_count)
+                                                   : "",
+                     198, shapes);
 }
 
-std::string hundred_years(const Phrasing& p) {
+std::string year_outcomes_chart(const PurchaseFormat& p) {
   std::string shapes;
   double x = 0.0;
-  for (const Candidate* const design : two_designs(p)) {
-    const std::optional<YearOdds> odds = design->years.at(worst_year(p)).odds;
-    if (!odds) break;
-    shapes += name_above(p, *design, x) + hundred_dots(p, *odds, x);
-    x += kHalf;
+  for (const CandidateDesign* const design : best_and_runner_up(p)) {
+    const std::optional<YearProbabilities> probabilities =
+        design->years.at(worst_year_index(p)).probabilities;
+    if (!probabilities) break;
+    shapes += panel_title(p, *design, x) + draw_dot_grid(p, *probabilities, x);
+    x += kPanelStride;
   }
   if (shapes.empty()) return {};
-  const std::string title = p.purchase.years_differ
-                                ? p.say("How year {} turns out, 100 times",
-                                        "{}년 차를 100번 겪는다면", p.small(worst_year(p) + 1))
-                                : p.say("How 100 years turn out", "100년을 겪는다면");
-  return drawing(title, p.say("One dot is one possible year", "점 하나 = 1년"), 88, shapes);
+  const std::string title =
+      p.purchase.years_differ
+          ? p.i18n("How year {} turns out, 100 times", "{}년 차를 100번 겪는다면",
+                   p.spell_number(worst_year_index(p) + 1))
+          : p.i18n("How 100 years turn out", "100년을 겪는다면");
+  return figure_html(title, p.i18n("One dot is one possible year", "점 하나 = 1년"), 88, shapes);
 }
 
-std::string cost_by_year(const Phrasing& p) {
-  constexpr double kGround = 108.0;
-  const std::vector<const Candidate*> designs = two_designs(p);
-  double most = 0.0;
-  for (const Candidate* const design : designs) {
-    for (const PurchaseYear& year : design->years) most = std::max(most, year.paid + year.lost);
+std::string cost_by_year_chart(const PurchaseFormat& p) {
+  constexpr double kBaselineY = 108.0;
+  const std::vector<const CandidateDesign*> designs = best_and_runner_up(p);
+  double max_cost = 0.0;
+  for (const CandidateDesign* const design : designs) {
+    for (const PurchaseYear& year : design->years)
+      max_cost = std::max(max_cost, year.spending + year.losses);
   }
-  if (!(most > 0) ||
-      std::ranges::any_of(designs, [](const Candidate* d) { return d->years.size() < 2; }))
+  if (!(max_cost > 0) ||
+      std::ranges::any_of(designs, [](const CandidateDesign* d) { return d->years.size() < 2; }))
     return {};
   std::string shapes =
       R"svg(<defs><pattern id="expected" width="4" height="4" patternUnits="userSpaceOnUse" )svg"
       R"svg(patternTransform="rotate(45)"><rect width="4" height="4" fill="#f7e6de"/>)svg"
       R"svg(<rect width="1.4" height="4" fill="#b4451c"/></pattern></defs>)svg";
   double x = 0.0;
-  for (const Candidate* const design : designs) {
+  for (const CandidateDesign* const design : designs) {
     const std::vector<PurchaseYear>& years = design->years;
-    const double each = 132.0 / static_cast<double>(years.size());
-    const auto high = [&](double amount) { return 82.0 * std::max(0.0, amount) / most; };
+    const double slot_width = 132.0 / static_cast<double>(years.size());
+    const auto bar_height = [&](double amount) { return 82.0 * std::max(0.0, amount) / max_cost; };
     for (std::size_t y = 0; y < years.size(); ++y) {
-      const double left = x + each * static_cast<double>(y);
-      const double paid = high(years[y].paid);
-      const double top = kGround - paid - high(years[y].lost);
-      shapes += rectangle({{left, kGround - paid}, 0.78 * each, paid},
-                          design == p.lead() ? kPick : kOther) +
-                rectangle({{left, top}, 0.78 * each, high(years[y].lost)}, "url(#expected)");
+      const double left = x + slot_width * static_cast<double>(y);
+      const double spending_height = bar_height(years[y].spending);
+      const double top = kBaselineY - spending_height - bar_height(years[y].losses);
+      shapes += svg_rect({left, kBaselineY - spending_height, 0.78 * slot_width, spending_height},
+                         fill(design == p.best() ? kChosenColour : kOtherColour)) +
+                svg_rect({left, top, 0.78 * slot_width, bar_height(years[y].losses)},
+                         fill("url(#expected)"));
       if (y > 0 && y + 1 < years.size()) continue;
-      // An amount is wider than its bar, so it stands above the next bar, too.
-      const PurchaseYear& next = years[y == 0 ? 1 : y - 1];
-      const double above = std::min(top, kGround - high(next.paid + next.lost)) - 3;
-      shapes += label({y == 0 ? left : left + 0.78 * each, above},
-                      to_digits(years[y].paid + years[y].lost, 3), y == 0 ? "start" : "end") +
-                label({left + 0.39 * each, kGround + 11}, std::to_string(y + 1), "middle", "soft");
+      // The label is wider than its bar, so it must also clear the neighbouring bar.
+      const PurchaseYear& neighbour = years[y == 0 ? 1 : y - 1];
+      const double label_y =
+          std::min(top, kBaselineY - bar_height(neighbour.spending + neighbour.losses)) - 3;
+      shapes += chart_label({y == 0 ? left : left + 0.78 * slot_width, label_y},
+                            format_significant(years[y].spending + years[y].losses, 3),
+                            y == 0 ? "start" : "end") +
+                chart_label({left + 0.39 * slot_width, kBaselineY + 11}, std::to_string(y + 1),
+                            "middle", "soft");
     }
-    shapes += name_above(p, *design, x) + rectangle({{x, kGround}, 132, 0.8}, "#1b2228");
-    x += kHalf;
+    shapes += panel_title(p, *design, x) + svg_rect({x, kBaselineY, 132, 0.8}, fill("#1b2228"));
+    x += kPanelStride;
   }
-  return drawing(p.say("Cost by year, {}", "연도별 비용({})", safe(p.purchase.currency)),
-                 p.has_losses()
-                     ? p.say("Full: to pay. Hatched: expected loss", "채움: 낼 돈. 빗금: 예상 손실")
-                     : p.say("To buy, run and repair", "구매비, 운영비, 수리비"),
-                 122, shapes);
+  return figure_html(
+      p.i18n("Cost by year, {}", "연도별 비용({})", escape_html(p.purchase.currency)),
+      p.has_priced_losses()
+          ? p.i18n("Full: to pay. Hatched: expected loss", "채움: 낼 돈. 빗금: 예상 손실")
+          : p.i18n("To buy, run and repair", "구매비, 운영비, 수리비"),
+      122, shapes);
 }
 
-std::string downtime_by_cause(const Phrasing& p) {
-  const std::vector<Cause> causes = causes_of_lead(p);
+std::string downtime_by_cause_chart(const PurchaseFormat& p) {
+  const std::vector<LabelledCause> causes = causes_of_best_design(p);
   std::string shapes;
   double y = 0.0;
   double rest = 1.0;
-  const auto add_bar = [&](const std::string& words, double share) {
-    const double wide = 240 * share;
-    shapes += label({0, y + 10}, safe(shortened(words, 48))) +
-              rectangle({{0, y + 14}, wide, 8}, kOther) +
-              label({wide + 4, y + 22}, safe(p.say.share(share)), "start", "bold");
+  const auto add_bar = [&](const std::string& text, double share) {
+    const double width = 240 * share;
+    shapes += chart_label({0, y + 10}, escape_html(truncate_text(text, 48))) +
+              svg_rect({0, y + 14, width, 8}, fill(kOtherColour)) +
+              chart_label({width + 4, y + 22}, escape_html(p.i18n.rounded_percent(share)), "start",
+                          "bold");
     y += 27;
     rest -= share;
   };
-  for (const Cause& cause : first_of(causes, 5)) {
-    if (cause.share.value >= 0.005) add_bar(cause.words, cause.share.value);
+  for (const LabelledCause& cause : first_n(causes, 5)) {
+    if (cause.share.value >= 0.005) add_bar(cause.label, cause.share.value);
   }
-  if (!shapes.empty() && rest >= 0.05) add_bar(p.say("all other causes", "그 밖의 원인"), rest);
+  if (!shapes.empty() && rest >= 0.05) add_bar(p.i18n("all other causes", "그 밖의 원인"), rest);
   if (shapes.empty()) return {};
-  return drawing(p.say("Downtime by cause", "원인별 중단 시간"),
-                 p.is_single() ? "" : capital(p.name(*p.lead())), y, shapes);
+  return figure_html(p.i18n("Downtime by cause", "원인별 중단 시간"),
+                     p.is_single_design() ? "" : capitalise(p.design_name(*p.best())), y, shapes);
 }
 
-}  // namespace nines::cli::sheet
+}  // namespace nines::report::purchase

@@ -6,12 +6,12 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/purchase/sections.hpp"
 
-namespace nines::cli {
-namespace sheet {
+namespace nines::report {
+namespace purchase {
 namespace {
 
-// All rules are for `.sheet`, so that a sheet may stand in another page.
-constexpr const char* kSheetStyle = R"(
+// All rules are scoped to `.sheet`, so that a sheet can be embedded in another page.
+constexpr const char* kSheetCss = R"(
 .sheet{--ink:#1b2228;--soft:#56616b;--rule:#cdd4d9;--pick:#0b5573;--miss:#b4451c;
 box-sizing:border-box;
 width:210mm;min-height:296mm;margin:6mm auto;padding:14mm 15mm 11mm;background:#fff;
@@ -75,99 +75,113 @@ vertical-align:bottom}
 .sheet table{display:block;overflow-x:auto}}
 )";
 
-/// About how many lines the sections take in the column of text.
-double lines_of(const std::vector<Section>& sections, Language language) {
-  constexpr double kColumns = 50.0;
+/// Estimates how many lines the sections fill in the text column.
+double estimate_line_count(const std::vector<ReportSection>& sections, Language language) {
+  constexpr double kCharsPerLine = 50.0;
   double lines = 0.0;
-  for (const Section& section : sections) {
+  for (const ReportSection& section : sections) {
     lines += 1.9;
     for (const std::string& text : section.paragraphs) {
-      const double of_tags = 3.5 * static_cast<double>(std::ranges::count(text, '<'));
-      lines += 0.26 + std::ceil((static_cast<double>(columns(text)) - of_tags) / kColumns);
+      const double markup_chars = 3.5 * static_cast<double>(std::ranges::count(text, '<'));
+      lines += 0.26 + std::ceil((static_cast<double>(character_count(text)) - markup_chars) /
+                                kCharsPerLine);
     }
   }
-  // Korean lines are higher, and break between words only.
+  // Korean lines are taller, and break only between words.
   return language == Language::korean ? 1.12 * lines : lines;
 }
 
-/// If the column is too long, alternatives are dropped first; then the type is smaller.
-std::string column_of(std::vector<Section> sections, Language language) {
-  constexpr double kMostLines = 35.0;
-  std::erase_if(sections, [](const Section& section) { return section.paragraphs.empty(); });
-  for (Section& section : sections) {
-    const bool may_drop = section.paragraphs.size() > section.fewest;
-    if (may_drop && lines_of(sections, language) > kMostLines) section.paragraphs.pop_back();
+/// Lays out the text column. If it is too long, drops optional paragraphs, then shrinks the font.
+std::string text_column_html(std::vector<ReportSection> sections, Language language) {
+  constexpr double kMaxLines = 35.0;
+  std::erase_if(sections, [](const ReportSection& section) { return section.paragraphs.empty(); });
+  for (ReportSection& section : sections) {
+    const bool may_drop = section.paragraphs.size() > section.min_paragraphs;
+    if (may_drop && estimate_line_count(sections, language) > kMaxLines)
+      section.paragraphs.pop_back();
   }
   std::string out;
-  for (const Section& section : sections) {
-    out += tag("h2", section.heading);
-    for (const std::string& text : section.paragraphs) out += tag("p", text);
+  for (const ReportSection& section : sections) {
+    out += html_tag("h2", section.heading);
+    for (const std::string& text : section.paragraphs) out += html_tag("p", text);
   }
-  return tag("div", out, lines_of(sections, language) > kMostLines ? "dense" : "");
+  return html_tag("div", out, estimate_line_count(sections, language) > kMaxLines ? "dense" : "");
 }
 
-std::string reasons_html(const Phrasing& p, Drawings drawings) {
-  if (p.lead() == nullptr) return {};
-  if (!p.purchase.sure && !p.is_single()) {
-    return tag("div",
-               column_of({what_it_rests_on(p)}, p.language) + tag("div", cost_against_downtime(p)),
-               "two");
+std::string reasons_html(const PurchaseFormat& p, ChartMode charts) {
+  if (p.best() == nullptr) return {};
+  if (!p.purchase.is_conclusive && !p.is_single_design()) {
+    return html_tag("div",
+                    text_column_html({assumptions_section(p)}, p.language) +
+                        html_tag("div", cost_vs_downtime_chart(p)),
+                    "two");
   }
   std::string column =
-      p.is_decided() && !p.is_single()
-          ? column_of({why_not_less(p), what_more_buys(p), what_remains(p), what_it_rests_on(p)},
-                      p.language)
-          : column_of(
-                {what_takes_it_down(p), what_would_help(p), what_remains(p), what_it_rests_on(p)},
-                p.language);
-  if (drawings == Drawings::without) return column;
-  const std::string first = p.is_single() ? downtime_by_cause(p) : cost_against_downtime(p);
-  return tag("div", column + tag("div", first + hundred_years(p) + cost_by_year(p)), "two");
+      p.is_decided() && !p.is_single_design()
+          ? text_column_html({cheaper_designs_section(p), costlier_designs_section(p),
+                              residual_risk_section(p), assumptions_section(p)},
+                             p.language)
+          : text_column_html({causes_section(p), improvements_section(p), residual_risk_section(p),
+                              assumptions_section(p)},
+                             p.language);
+  if (charts == ChartMode::without_charts) return column;
+  const std::string top_chart =
+      p.is_single_design() ? downtime_by_cause_chart(p) : cost_vs_downtime_chart(p);
+  return html_tag(
+      "div", column + html_tag("div", top_chart + year_outcomes_chart(p) + cost_by_year_chart(p)),
+      "two");
 }
 
-/// Only an answer can be signed.
-std::string signature_html(const Phrasing& p) {
-  const Wording& say = p.say;
-  if (!p.purchase.sure || p.lead() == nullptr || (!p.is_single() && !p.is_decided())) return {};
-  const std::string yes = p.is_single() ? say("Accepted as it is", "현재대로 승인")
-                                        : say("Approved as recommended", "권고대로 승인");
-  const std::string no =
-      p.is_single() ? say("To be changed", "변경 필요") : say("Another design", "다른 안");
-  const std::string line = tag("div", "", "line");
-  return tag("div",
-             tag("div", tag("p", "<i></i>" + yes) + tag("p", "<i></i>" + no + ": <u></u>")) +
-                 tag("div", line + say("Name, date", "이름, 날짜")) +
-                 tag("div", line + say("Signature", "서명")),
-             "sign");
+/// Returns the signature block, or "" if the report reaches no conclusion that could be approved.
+std::string signature_html(const PurchaseFormat& p) {
+  const Localiser& i18n = p.i18n;
+  if (!p.purchase.is_conclusive || p.best() == nullptr ||
+      (!p.is_single_design() && !p.is_decided()))
+    return {};
+  const std::string accept_label = p.is_single_design()
+                                       ? i18n("Accepted as it is", "현재대로 승인")
+                                       : i18n("Approved as recommended", "권고대로 승인");
+  const std::string reject_label =
+      p.is_single_design() ? i18n("To be changed", "변경 필요") : i18n("Another design", "다른 안");
+  const std::string line = html_tag("div", "", "line");
+  return html_tag("div",
+                  html_tag("div", html_tag("p", "<i></i>" + accept_label) +
+                                      html_tag("p", "<i></i>" + reject_label + ": <u></u>")) +
+                      html_tag("div", line + i18n("Name, date", "이름, 날짜")) +
+                      html_tag("div", line + i18n("Signature", "서명")),
+                  "sign");
 }
 
-std::string sheet_of(const Phrasing& p, const std::string& content, const std::string& foot) {
-  return fmt::format("<section class=\"sheet\" lang=\"{}\">{}{}</section>\n", p.say("en", "ko"),
-                     content, tag("div", foot, "foot"));
+std::string sheet_html(const PurchaseFormat& p, const std::string& content,
+                       const std::string& footer) {
+  return fmt::format("<section class=\"sheet\" lang=\"{}\">{}{}</section>\n", p.i18n("en", "ko"),
+                     content, html_tag("div", footer, "foot"));
 }
 
-std::string first_sheet(const Phrasing& p, Drawings drawings, const std::string& foot) {
-  const std::string above =
-      p.is_single() ? p.say("One design, no alternative compared", "안 하나, 비교한 대안 없음")
-                    : safe(p.purchase.subject);
-  return sheet_of(p,
-                  tag("p", above, "for") + tag("p", safe(p.purchase.question), "ask") +
-                      answer_html(p) + reasons_html(p, drawings) + signature_html(p),
-                  foot);
+std::string first_sheet_html(const PurchaseFormat& p, ChartMode charts, const std::string& footer) {
+  const std::string subtitle = p.is_single_design() ? p.i18n("One design, no alternative compared",
+                                                             "안 하나, 비교한 대안 없음")
+                                                    : escape_html(p.purchase.topology_title);
+  return sheet_html(p,
+                    html_tag("p", subtitle, "for") +
+                        html_tag("p", escape_html(p.purchase.study_title), "ask") +
+                        conclusion_html(p) + reasons_html(p, charts) + signature_html(p),
+                    footer);
 }
 
 }  // namespace
-}  // namespace sheet
+}  // namespace purchase
 
-std::string purchase_html(const Purchase& purchase, Language language, const std::string& command) {
-  const sheet::Phrasing p(purchase, language);
-  const std::string question = sheet::safe(purchase.question);
-  std::string sheets = sheet::first_sheet(
-      p, Drawings::with,
-      p.say("Next pages: assumptions and sources, all designs, causes, how it was computed",
-            "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법"));
-  if (p.lead() != nullptr) sheets += sheet::sheet_of(p, assumptions_html(p), question);
-  sheets += sheet::sheet_of(p, designs_html(p) + method_html(p, command), question);
+std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
+                          const std::string& command) {
+  const purchase::PurchaseFormat p(purchase, language);
+  const std::string title = escape_html(purchase.study_title);
+  std::string sheets = purchase::first_sheet_html(
+      p, ChartMode::with_charts,
+      p.i18n("Next pages: assumptions and sources, all designs, causes, how it was computed",
+             "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법"));
+  if (p.best() != nullptr) sheets += purchase::sheet_html(p, assumptions_html(p), title);
+  sheets += purchase::sheet_html(p, all_designs_html(p) + method_html(p, command), title);
   return fmt::format(
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, "
@@ -175,16 +189,17 @@ std::string purchase_html(const Purchase& purchase, Language language, const std
       "<style>body{{margin:0}}@media "
       "screen{{body{{background:#d9dee2}}}}@page{{size:A4;margin:0}}{}</style>\n"
       "</head>\n<body>\n{}</body>\n</html>\n",
-      p.say("en", "ko"), question, sheet::kSheetStyle, sheets);
+      p.i18n("en", "ko"), title, purchase::kSheetCss, sheets);
 }
 
-const char* first_page_style() { return sheet::kSheetStyle; }
+const char* first_page_css() { return purchase::kSheetCss; }
 
-std::string first_page_html(const Purchase& purchase, Language language, Drawings drawings) {
-  const sheet::Phrasing p(purchase, language);
-  return sheet::first_sheet(p, drawings,
-                            p.say("Next pages: the figures in full, and how they were computed",
-                                  "다음 쪽: 전체 수치와 계산 방법"));
+std::string first_page_html(const PurchaseAnalysis& purchase, Language language, ChartMode charts) {
+  const purchase::PurchaseFormat p(purchase, language);
+  return purchase::first_sheet_html(
+      p, charts,
+      p.i18n("Next pages: the figures in full, and how they were computed",
+             "다음 쪽: 전체 수치와 계산 방법"));
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,21 +1,23 @@
-// The report of a purchase: one page for the person who signs, and two that defend it.
+// The purchase report: one page for the person who approves the purchase, and two of evidence.
+// Start at `purchase_html`, which lays out the sections declared in sections.hpp.
 #pragma once
 
 #include <string>
 
 #include "studies/purchase/purchase.hpp"
-#include "studies/report/summary/wording.hpp"
+#include "studies/report/summary/localiser.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// One HTML file for A4 and for screens: no script, nothing from a network. `command` makes the
-/// report again; it may be empty.
-std::string purchase_html(const Purchase& purchase, Language language, const std::string& command);
+/// Returns a self-contained HTML page, for A4 paper and screens. `command` is the command line that
+/// reproduces the report; it may be empty.
+std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
+                          const std::string& command);
 
-enum class Drawings : unsigned char { with, without };
+enum class ChartMode : unsigned char { with_charts, without_charts };
 
-/// The first page alone, to stand at the top of another page that has `first_page_style`.
-std::string first_page_html(const Purchase& purchase, Language language, Drawings drawings);
-const char* first_page_style();
+/// Returns only the first page, to embed at the top of a document that includes `first_page_css`.
+std::string first_page_html(const PurchaseAnalysis& purchase, Language language, ChartMode charts);
+const char* first_page_css();
 
-}  // namespace nines::cli
+}  // namespace nines::report

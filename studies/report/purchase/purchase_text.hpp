@@ -1,17 +1,18 @@
-// What a purchase adds to the answer of `nines plan`: in the terminal, and as JSON.
+// The purchase analysis in the terminal and JSON output of `nines plan`.
 #pragma once
 
 #include "engine/base/json.hpp"
 #include "studies/purchase/purchase.hpp"
 #include "studies/report/text.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// Costs of the chosen design over the lifetime and by year, break-evens, and the doubts that were
-/// tried. Empty: no design is chosen.
-std::string purchase_text(const Study& study, const Purchase& purchase, const Paint& paint);
+/// Returns the chosen design's lifetime and yearly costs, the break-even prices of downtime, and
+/// the sensitivity analysis. Returns "" if no design was chosen.
+std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
+                          const AnsiStyle& style);
 
-/// Adds the same to the JSON of a plan, whose `designs` are there already.
-void add_purchase(const Purchase& purchase, Json& plan);
+/// Adds costs, break-even prices and sensitivity trials to `plan`, which must have "designs".
+void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,14 +1,14 @@
-// The first page of the report of a run: one design, for the person who accepts it.
+// The first page of a single run's HTML report: the purchase page, for one design.
 #pragma once
 
 #include "studies/report/purchase/purchase_html.hpp"
 #include "studies/report/report.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// `topology` is that of the report. Runs of single years follow for the odds, no more than the
-/// result has. Empty: the runs do not tell of a year, since they are shorter or end with an outage.
-std::string first_page_of_run(const PreparedPtr& topology, const Report& report, Language language,
-                              Drawings drawings);
+/// Returns the page, or "" if the runs are under a year, end at the first outage or were
+/// interrupted. May simulate more years for the forecast. `topology` must be that of `report`.
+std::string run_first_page_html(const PreparedTopologyPtr& topology, const RunReport& report,
+                                Language language, ChartMode charts);
 
-}  // namespace nines::cli
+}  // namespace nines::report

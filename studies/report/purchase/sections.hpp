@@ -1,65 +1,66 @@
-// The parts of the report of a purchase. Each returns HTML; empty: the part has nothing to say.
+// The sections of the purchase report. Strings are HTML, and empty if there is nothing to report.
 #pragma once
 
-#include "studies/report/purchase/phrasing.hpp"
+#include "studies/report/purchase/purchase_format.hpp"
 #include "studies/report/summary/headline.hpp"
 
-namespace nines::cli::sheet {
+namespace nines::report::purchase {
 
-/// A heading and its paragraphs. If the page is too full, paragraphs beyond `fewest` may go.
-struct Section {
+/// A heading and its paragraphs. To fit the page, the last is dropped if over `min_paragraphs`.
+struct ReportSection {
   std::string heading;
   std::vector<std::string> paragraphs = {};
-  std::size_t fewest = 100;
+  std::size_t min_paragraphs = 100;
 };
 
-// answer.cpp
-struct Answer {
+// Defined in conclusion.cpp.
+struct PurchaseConclusion {
   std::string headline;
   std::vector<std::string> sentences;
-  std::string figures = {};
+  std::string key_figures_html = {};
 };
-Answer answer_in_words(const Phrasing& p);
-/// The headline, one or two sentences, and four figures or the designs that are level.
-std::string answer_html(const Phrasing& p);
-/// The objectives that a design misses, each with its figure.
-std::vector<std::string> missed_objectives(const Phrasing& p, const Candidate& design);
-/// "down 6 min a year", "overloaded 92 days a year".
-std::string down_a_year(const Phrasing& p, const Candidate& design);
-/// The year of the lead with most downtime; 0 if the years are alike.
-std::size_t worst_year(const Phrasing& p);
+PurchaseConclusion make_conclusion(const PurchaseFormat& p);
+/// Returns the headline, the lead paragraph, and the key figures or a table of the contenders.
+std::string conclusion_html(const PurchaseFormat& p);
+/// Returns the name of each objective that the design misses, with its estimate where useful.
+std::vector<std::string> describe_missed_objectives(const PurchaseFormat& p,
+                                                    const CandidateDesign& design);
+/// Describes a design's downtime: "down 6 min a year", "overloaded 92 days a year".
+std::string yearly_downtime_text(const PurchaseFormat& p, const CandidateDesign& design);
+/// Returns the 0-based year in which the best design has most downtime; 0 if all years are alike.
+std::size_t worst_year_index(const PurchaseFormat& p);
 
-// alternatives.cpp
-Section why_not_less(const Phrasing& p);
-Section what_more_buys(const Phrasing& p);
+// Defined in alternatives.cpp.
+ReportSection cheaper_designs_section(const PurchaseFormat& p);
+ReportSection costlier_designs_section(const PurchaseFormat& p);
 
-// risks.cpp
-/// Of the lead, largest first. The words are plain text.
-std::vector<Cause> causes_of_lead(const Phrasing& p);
-Section what_takes_it_down(const Phrasing& p);
-/// Of a single design: its downtime without each of its largest causes.
-Section what_would_help(const Phrasing& p);
-Section what_remains(const Phrasing& p);
-/// The load at the end against what the design carries; empty: the load does not grow.
-std::string load_against_capacity(const Phrasing& p, const Candidate& design);
+// Defined in risks.cpp.
+/// Returns the causes of the best design's downtime, largest first. Their labels are plain text.
+std::vector<LabelledCause> causes_of_best_design(const PurchaseFormat& p);
+ReportSection causes_section(const PurchaseFormat& p);
+/// For a single design, gives the downtime that would remain without each of its two main causes.
+ReportSection improvements_section(const PurchaseFormat& p);
+ReportSection residual_risk_section(const PurchaseFormat& p);
+/// Compares the load with the design's capacity; "" if the load is constant and within capacity.
+std::string load_vs_capacity_text(const PurchaseFormat& p, const CandidateDesign& design);
 
-// basis.cpp
-Section what_it_rests_on(const Phrasing& p);
-/// What a topology could say and this one does not: a few words, and a sentence.
-std::vector<std::pair<std::string, std::string>> left_out(const Phrasing& p);
+// Defined in assumptions.cpp.
+ReportSection assumptions_section(const PurchaseFormat& p);
+/// Returns a short label and a sentence for each risk that the topology does not model.
+std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFormat& p);
 
-// charts.cpp
-std::string cost_against_downtime(const Phrasing& p);
-std::string hundred_years(const Phrasing& p);
-std::string cost_by_year(const Phrasing& p);
-std::string downtime_by_cause(const Phrasing& p);
+// Defined in charts.cpp.
+std::string cost_vs_downtime_chart(const PurchaseFormat& p);
+std::string year_outcomes_chart(const PurchaseFormat& p);
+std::string cost_by_year_chart(const PurchaseFormat& p);
+std::string downtime_by_cause_chart(const PurchaseFormat& p);
 
-// defence.cpp
-/// A table; the columns from `first_figure` to before `end_of_figures` stand at the right.
-std::string table_html(const std::vector<std::string>& heads, const std::string& rows,
-                       std::size_t first_figure = 0, std::size_t end_of_figures = 0);
-std::string assumptions_html(const Phrasing& p);
-std::string designs_html(const Phrasing& p);
-std::string method_html(const Phrasing& p, const std::string& command);
+// Defined in appendix.cpp.
+/// Returns an HTML table; the headers of columns [`numeric_begin`, `numeric_end`) align right.
+std::string table_html(const std::vector<std::string>& headers, const std::string& rows,
+                       std::size_t numeric_begin = 0, std::size_t numeric_end = 0);
+std::string assumptions_html(const PurchaseFormat& p);
+std::string all_designs_html(const PurchaseFormat& p);
+std::string method_html(const PurchaseFormat& p, const std::string& command);
 
-}  // namespace nines::cli::sheet
+}  // namespace nines::report::purchase

@@ -1,25 +1,24 @@
-// What takes a service down, in one line.
+// Groups and labels the causes of a service's downtime, for the summary.
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/summary/equal_parts.hpp"
-#include "studies/report/summary/teller.hpp"
+#include "studies/report/summary/similar_components.hpp"
+#include "studies/report/summary/summary_context.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-/// Shares of the downtime, by their words.
-using Shares = std::map<std::string, Estimate>;
+using SharesByLabel = std::map<std::string, Estimate>;
 
-void add_cause(Shares& shares, const std::string& words, const Estimate& share) {
-  add_share(shares.try_emplace(words, Estimate{0.0, 0.0, 0.0}).first->second, share);
+void add_cause(SharesByLabel& shares, const std::string& label, const Estimate& share) {
+  add_share(shares.try_emplace(label, Estimate{0.0, 0.0, 0.0}).first->second, share);
 }
 
-/// What people and the load bring about, and what a group waits for. Null: neither.
-const std::pair<const char*, const char*>* words_for(const std::string& key) {
-  static const std::map<std::string, std::pair<const char*, const char*>> kCauses{
+/// Returns the English and Korean phrase for a cause category or a ": reason" suffix, or null.
+const std::pair<const char*, const char*>* find_cause_phrase(const std::string& key) {
+  static const std::map<std::string, std::pair<const char*, const char*>> kCausePhrases{
       {"releases", {"releases", "배포"}},
       {"load", {"too much load", "과부하"}},
       {"people", {"mistakes", "작업 실수"}},
@@ -45,123 +44,134 @@ const std::pair<const char*, const char*>* words_for(const std::string& key) {
       {": bad release", {"bad releases of {}", "{} 잘못된 배포"}},
       {": start", {"start of {}", "{} 시작"}},
       {": planned work", {"planned work on {}", "{} 계획된 작업"}}};
-  const auto at = kCauses.find(key);
-  return at == kCauses.end() ? nullptr : &at->second;
+  const auto at = kCausePhrases.find(key);
+  return at == kCausePhrases.end() ? nullptr : &at->second;
 }
 
-/// The smallest group that has all of the components.
-const TopologyGroup* group_with(const Topology& topology, const std::vector<std::string>& names) {
+/// Returns the smallest group that has all the named components as members, or null.
+const TopologyGroup* smallest_group_with(const Topology& topology,
+                                         const std::vector<std::string>& names) {
   const TopologyGroup* found = nullptr;
   for (const TopologyGroup& group : topology.groups) {
-    const auto is_named = [&](Ref member) { return contains(names, topology.name_of(member)); };
+    const auto is_named = [&](EntityRef member) {
+      return contains(names, topology.name_of(member));
+    };
     if (found != nullptr && found->members.size() <= group.members.size()) continue;
     if (std::ranges::count_if(group.members, is_named) == std::ssize(names)) found = &group;
   }
   return found;
 }
 
-/// Whether the load was too large in the outages that it began. Else it only met a failure from
-/// hours without any load.
-bool was_too_much(const ServiceEstimates& service, const BlameShare& of_load) {
-  const auto is_of_load = [](const BlameShare& set) {
+/// True if the outages that the load triggered were real overloads. Otherwise, requests merely ran
+/// into a failure that had occurred during hours with no load.
+bool was_overloaded(const ServiceEstimates& service, const CauseShare& load_share) {
+  const auto is_overload = [](const CauseShare& set) {
     const std::string& name = set.names.front();
-    return name == kLoadAlone || name.ends_with(": full") || name.ends_with(": overload");
+    return name == kLoadOnlyLabel || name.ends_with(": full") || name.ends_with(": overload");
   };
-  const double began_s = of_load.share.value * service.downtime_per_year_s.value;
-  return std::ranges::any_of(service.by_set, is_of_load) ||
-         (service.saturated_per_year_s && service.saturated_per_year_s->high > 0.5 * began_s);
+  const double triggered_s = load_share.share.value * service.downtime_per_year_s.value;
+  return std::ranges::any_of(service.downtime_by_cut_set, is_overload) ||
+         (service.saturated_per_year_s && service.saturated_per_year_s->high > 0.5 * triggered_s);
 }
 
-constexpr double kMostOther = 0.19;  // of the whole, that a line of causes may leave unexplained
+constexpr double kMaxUnexplainedShare = 0.19;  // largest share that may be left as "other"
 
-/// Causes that differ only in which of several equal parts they name become one.
+/// Sums shares by label, merging causes that differ only in which similar component they name.
 class GroupedShares {
  public:
-  void add(const std::string& exact, const std::string& general, const Estimate& share) {
-    add_cause(by_general_[general], exact, share);
+  void add(const std::string& specific_label, const std::string& general_label,
+           const Estimate& share) {
+    add_cause(by_general_label_[general_label], specific_label, share);
   }
-  std::vector<Cause> sorted() const {
-    Shares shares;
-    for (const auto& [general, exact] : by_general_) {
-      for (const auto& [words, share] : exact)
-        add_cause(shares, exact.size() > 1 ? general : words, share);
+  std::vector<LabelledCause> sorted() const {
+    SharesByLabel shares;
+    for (const auto& [general, exact] : by_general_label_) {
+      for (const auto& [label, share] : exact)
+        add_cause(shares, exact.size() > 1 ? general : label, share);
     }
-    std::vector<Cause> causes;
-    for (const auto& [words, share] : shares) causes.push_back({words, share});
+    std::vector<LabelledCause> causes;
+    for (const auto& [label, share] : shares) causes.push_back({label, share});
     std::ranges::stable_sort(causes, std::greater<>(),
-                             [](const Cause& c) { return c.share.value; });
+                             [](const LabelledCause& c) { return c.share.value; });
     return causes;
   }
 
  private:
-  std::map<std::string, Shares> by_general_;
+  std::map<std::string, SharesByLabel> by_general_label_;
 };
 
-bool do_few_explain(const std::vector<Cause>& causes) {
-  double rest = 1.0;
-  for (const Cause& cause : first_of(causes, 4)) rest -= cause.share.value;
-  return rest < kMostOther;
+bool top_causes_suffice(const std::vector<LabelledCause>& causes) {
+  double unexplained = 1.0;
+  for (const LabelledCause& cause : first_n(causes, 4)) unexplained -= cause.share.value;
+  return unexplained < kMaxUnexplainedShare;
 }
 
-std::vector<BlameShare> with_minor(std::vector<BlameShare> listed,
-                                   const std::vector<BlameShare>& minor) {
+std::vector<CauseShare> with_minor_shares(std::vector<CauseShare> listed,
+                                          const std::vector<CauseShare>& minor) {
   append(listed, minor);
   return listed;
 }
 
-/// Returns the words for work, mistakes or load as an origin. Empty: it is a failure mode.
-std::string words_of_origin(const Teller& teller, const ServiceEstimates& service,
-                            const std::string& origin) {
-  const auto* const words = words_for(origin);
-  if (words == nullptr) return {};
-  const auto of_load = std::ranges::find(service.by_origin, "load",
-                                         [](const BlameShare& b) { return b.names.front(); });
-  const bool only_met = origin == "load" && !is_led_by_requests(service) &&
-                        of_load != service.by_origin.end() && !was_too_much(service, *of_load);
-  return only_met ? teller.say("failures", "고장") : teller.say(words->first, words->second);
+/// Returns the label of a category such as maintenance, human error or load; "" for a failure mode.
+std::string category_label(const SummaryContext& context, const ServiceEstimates& service,
+                           const std::string& category) {
+  const auto* const phrase = find_cause_phrase(category);
+  if (phrase == nullptr) return {};
+  const auto load_share = std::ranges::find(service.downtime_by_category, "load",
+                                            [](const CauseShare& b) { return b.names.front(); });
+  const bool load_is_incidental = category == "load" && !failed_requests_dominate(service) &&
+                                  load_share != service.downtime_by_category.end() &&
+                                  !was_overloaded(service, *load_share);
+  return load_is_incidental ? context.i18n("failures", "고장")
+                            : context.i18n(phrase->first, phrase->second);
 }
 
-/// Groups what began the outages or failed the requests: by failure mode and kind of part if a few
-/// of these explain it, else by failure mode alone.
-std::vector<Cause> by_trigger(const Teller& teller, const ServiceEstimates& service,
-                              const std::vector<BlameShare>& causes) {
-  const Wording& say = teller.say;
-  const EqualParts equal(teller.report.topology, say);
-  GroupedShares by_part;
+/// Groups the triggers of outages or failed requests by failure mode and kind of component. If the
+/// top four then explain too little, groups them by failure mode alone.
+std::vector<LabelledCause> causes_by_trigger(const SummaryContext& context,
+                                             const ServiceEstimates& service,
+                                             const std::vector<CauseShare>& causes) {
+  const Localiser& i18n = context.i18n;
+  const SimilarComponents similar(context.report.topology, i18n);
+  GroupedShares by_component;
   GroupedShares by_mode;
-  for (const BlameShare& cause : causes) {
+  for (const CauseShare& cause : causes) {
     const std::string& name = cause.names.front();
-    const std::string part = name.substr(0, name.find('/'));
-    const std::string of_people = words_of_origin(teller, service, cause.origin);
-    const bool is_of_part = of_people.empty() && equal.is_part(part);
-    // `counts_as` may give a whole phrase, such as "hangs of pods".
-    const bool is_one_word = cause.origin.find(' ') == std::string::npos;
-    const std::string mode = !of_people.empty() ? of_people
-                             : is_of_part && is_one_word
-                                 ? say("{} failures", "{} 고장", cause.origin)
-                                 : cause.origin;
-    const auto of = [&](const std::string& whom) {
-      return is_of_part ? say("{} ({})", "{}({})", mode, whom) : mode;
+    const std::string component = name.substr(0, name.find('/'));
+    const std::string category_text = category_label(context, service, cause.category);
+    const bool is_component_failure = category_text.empty() && similar.is_component(component);
+    // `counts_as` may supply a whole phrase, such as "hangs of pods", which needs no suffix.
+    const bool is_one_word = cause.category.find(' ') == std::string::npos;
+    const std::string mode = !category_text.empty() ? category_text
+                             : is_component_failure && is_one_word
+                                 ? i18n("{} failures", "{} 고장", cause.category)
+                                 : cause.category;
+    const auto label_for = [&](const std::string& subject) {
+      return is_component_failure ? i18n("{} ({})", "{}({})", mode, subject) : mode;
     };
-    by_part.add(of(without_domain(part)), of(equal.all_like(part)), cause.share);
+    by_component.add(label_for(without_domain_prefix(component)),
+                     label_for(similar.family_label(component)), cause.share);
     by_mode.add(mode, mode, cause.share);
   }
-  const std::vector<Cause> finer = by_part.sorted();
-  return do_few_explain(finer) ? finer : by_mode.sorted();
+  const std::vector<LabelledCause> detailed = by_component.sorted();
+  return top_causes_suffice(detailed) ? detailed : by_mode.sorted();
 }
 
-/// Groups the sets of failures that kept the service down.
-std::vector<Cause> by_failure_set(const Teller& teller, const ServiceEstimates& service) {
-  const Topology& topology = teller.report.topology;
-  const EqualParts equal(topology, teller.say);
+/// Groups the cut sets that kept the service down, merging those of similar components.
+std::vector<LabelledCause> causes_by_cut_set(const SummaryContext& context,
+                                             const ServiceEstimates& service) {
+  const Topology& topology = context.report.topology;
+  const SimilarComponents similar(topology, context.i18n);
   GroupedShares shares;
-  constexpr std::size_t kMostInExactWords = 200;  // these take long in a large topology
+  constexpr std::size_t kMaxExactLabels = 200;  // exact labels are slow in a large topology
   std::size_t count = 0;
-  for (const BlameShare& set : with_minor(service.by_set, service.minor.by_set)) {
+  for (const CauseShare& set :
+       with_minor_shares(service.downtime_by_cut_set, service.minor_shares.downtime_by_cut_set)) {
     if (set.names.empty()) continue;
-    const std::string general = equal.words_of_any(set.names);
-    const bool is_exact = general.empty() || ++count <= kMostInExactWords;
-    const std::string exact = is_exact ? words_of_set(topology, teller.say, set.names) : general;
+    const std::string general = similar.describe_similar_sets(set.names);
+    const bool is_exact = general.empty() || ++count <= kMaxExactLabels;
+    const std::string exact =
+        is_exact ? describe_cut_set(topology, context.i18n, set.names) : general;
     shares.add(exact, general.empty() ? exact : general, set.share);
   }
   return shares.sorted();
@@ -175,85 +185,94 @@ void add_share(Estimate& sum, const Estimate& share) {
   sum.high = std::min(1.0, sum.high + share.high);
 }
 
-std::string words_of_set(const Topology& topology, const Wording& say,
-                         const std::vector<std::string>& names) {
+std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
+                             const std::vector<std::string>& names) {
   const std::string& first = names.front();
   if (names.size() == 1) {
-    if (first == kMisplacedRoles) return say(kMisplacedRoles, "옮겨지지 않는 역할");
-    if (first == kManySets) return say("many different failures together", "여러 고장의 겹침");
-    if (first == kWaitForHost) return say("waiting for a host with room", "여유 있는 호스트 대기");
-    if (first == kWaitForMembers) return say(kWaitForMembers, "새 구성원 대기");
+    if (first == kMisplacedRoleLabel) return i18n(kMisplacedRoleLabel, "옮겨지지 않는 역할");
+    if (first == kManySetsLabel)
+      return i18n("many different failures together", "여러 고장의 겹침");
+    if (first == kNoHostLabel) return i18n("waiting for a host with room", "여유 있는 호스트 대기");
+    if (first == kNoMembersLabel) return i18n(kNoMembersLabel, "새 구성원 대기");
     const std::size_t colon = first.find(": ");
     if (colon == std::string::npos) {
-      return first == kLoadAlone ? say("too much load", "과부하")
-                                 : say("failure of {}", "{} 고장", without_domain(first));
+      return first == kLoadOnlyLabel
+                 ? i18n("too much load", "과부하")
+                 : i18n("failure of {}", "{} 고장", without_domain_prefix(first));
     }
-    const auto* const words = words_for(first.substr(colon));
-    if (words == nullptr) return first;
+    const auto* const phrase = find_cause_phrase(first.substr(colon));
+    if (phrase == nullptr) return first;
     const auto group =
         std::ranges::find(topology.groups, first.substr(0, colon), &TopologyGroup::name);
-    return say(words->first, words->second,
-               group == topology.groups.end() ? first.substr(0, colon) : group->whole_name());
+    return i18n(phrase->first, phrase->second,
+                group == topology.groups.end() ? first.substr(0, colon) : group->declared_name());
   }
-  const TopologyGroup* const group = group_with(topology, names);
+  const TopologyGroup* const group = smallest_group_with(topology, names);
   if (group != nullptr && names.size() > 2 && names.size() == group->members.size()) {
-    return say("all {} in {} down together", "{1} 구성원 {0}개 모두 동시 고장", names.size(),
-               group->whole_name());
+    return i18n("all {} in {} down together", "{1} 구성원 {0}개 모두 동시 고장", names.size(),
+                group->declared_name());
   }
   if (group != nullptr && group->members.size() > 2) {
-    return say("any {} of the {} in {} down together", "{2} 구성원 {1}개 중 {0}개 동시 고장",
-               names.size(), group->members.size(), group->whole_name());
+    return i18n("any {} of the {} in {} down together", "{2} 구성원 {1}개 중 {0}개 동시 고장",
+                names.size(), group->members.size(), group->declared_name());
   }
-  std::vector<std::string> plain;
+  std::vector<std::string> plain_names;
   for (const std::string& name : names)
-    plain.push_back(without_domain(name.substr(0, name.find(": "))));
-  return say("{} down together", "{} 동시 고장", say.names(plain));
+    plain_names.push_back(without_domain_prefix(name.substr(0, name.find(": "))));
+  return i18n("{} down together", "{} 동시 고장", i18n.join_names(plain_names));
 }
 
-std::vector<Cause> causes_by_share(const Teller& teller, const ServiceEstimates& service) {
-  double of_people_or_load = 0.0;
-  for (const BlameShare& origin : service.by_origin) {
-    const std::string words = words_of_origin(teller, service, origin.names.front());
-    if (!words.empty() && words != teller.say("failures", "고장"))
-      of_people_or_load += origin.share.value;
+std::vector<LabelledCause> downtime_causes(const SummaryContext& context,
+                                           const ServiceEstimates& service) {
+  double non_failure_share = 0.0;
+  for (const CauseShare& category : service.downtime_by_category) {
+    const std::string label = category_label(context, service, category.names.front());
+    if (!label.empty() && label != context.i18n("failures", "고장"))
+      non_failure_share += category.share.value;
   }
-  if (of_people_or_load < 0.1) {
-    std::vector<Cause> sets = by_failure_set(teller, service);
-    if (do_few_explain(sets) || service.by_cause.empty()) return sets;
+  if (non_failure_share < 0.1) {
+    std::vector<LabelledCause> sets = causes_by_cut_set(context, service);
+    if (top_causes_suffice(sets) || service.downtime_by_cause.empty()) return sets;
   }
-  return by_trigger(teller, service, with_minor(service.by_cause, service.minor.by_cause));
+  return causes_by_trigger(
+      context, service,
+      with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause));
 }
 
-std::vector<Cause> leading_causes(const Teller& teller, const ServiceEstimates& service) {
-  if (!is_led_by_requests(service)) return causes_by_share(teller, service);
-  return by_trigger(teller, service,
-                    with_minor(service.failed_by_cause, service.minor.failed_by_cause));
+std::vector<LabelledCause> leading_causes(const SummaryContext& context,
+                                          const ServiceEstimates& service) {
+  if (!failed_requests_dominate(service)) return downtime_causes(context, service);
+  return causes_by_trigger(context, service,
+                           with_minor_shares(service.failed_requests_by_cause,
+                                             service.minor_shares.failed_requests_by_cause));
 }
 
-std::string causes_of(const Teller& teller, const ServiceEstimates& service) {
-  constexpr std::size_t kWidest = 80;  // unless that leaves too much unexplained
-  constexpr std::size_t kMostNamed = 10;
-  const std::vector<Cause> sorted = leading_causes(teller, service);
-  const Wording& say = teller.say;
+std::string causes_text(const SummaryContext& context, const ServiceEstimates& service) {
+  constexpr std::size_t kMaxLineWidth = 80;  // exceeded if too much would stay unexplained
+  constexpr std::size_t kMaxCausesNamed = 10;
+  const std::vector<LabelledCause> sorted = leading_causes(context, service);
+  const Localiser& i18n = context.i18n;
   if (sorted.empty()) return {};
-  const bool is_brief = teller.services.size() > 1;
-  const std::string& first = sorted.front().words;
-  const std::string first_share = say.share(sorted.front().share.value);
+  const bool is_brief = context.services.size() > 1;
+  const std::string& first = sorted.front().label;
+  const std::string first_share = i18n.rounded_percent(sorted.front().share.value);
   std::string text =
-      is_brief ? say("{} of it by {}", "{1} {0}", first_share, first)
-      : is_led_by_requests(service)
-          ? say("{}: {} of the failed requests", "{}: 실패한 요청의 {}", first, first_share)
-          : say("{}: {} of the downtime", "{}: 중단 시간의 {}", first, first_share);
-  double rest = 1.0 - sorted.front().share.value;
-  for (const Cause& cause : first_of(sorted, kMostNamed).subspan(1)) {
-    const std::string one = cause.words + " " + say.share(cause.share.value);
-    const bool fits =
-        !is_brief && cause.share.value >= 0.01 && columns(text) + columns(one) <= kWidest;
-    if (!fits && rest < kMostOther) break;
-    text += ", " + one;
-    rest -= cause.share.value;
+      is_brief ? i18n("{} of it by {}", "{1} {0}", first_share, first)
+      : failed_requests_dominate(service)
+          ? i18n("{}: {} of the failed requests", "{}: 실패한 요청의 {}", first, first_share)
+          : i18n("{}: {} of the downtime", "{}: 중단 시간의 {}", first, first_share);
+  double unexplained = 1.0 - sorted.front().share.value;
+  for (const LabelledCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
+    const std::string item = cause.label + " " + i18n.rounded_percent(cause.share.value);
+    const bool fits = !is_brief && cause.share.value >= 0.01 &&
+                      character_count(text) + character_count(item) <= kMaxLineWidth;
+    if (!fits && unexplained < kMaxUnexplainedShare) break;
+    text += ", " + item;
+    unexplained -= cause.share.value;
   }
-  return rest >= 0.02 && !is_brief ? text + say(", other {}", ", 기타 {}", say.share(rest)) : text;
+  return unexplained >= 0.02 && !is_brief
+             ? text + i18n(", other {}", ", 기타 {}", i18n.rounded_percent(unexplained))
+             : text;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

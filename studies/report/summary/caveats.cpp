@@ -1,268 +1,280 @@
-// What a result must not be taken for: warnings, what was left out, and what it rests on.
+// The caveats in the summary: warnings, risks that are not modelled, and the quality of the inputs.
 #include <algorithm>
 #include <set>
 
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
-#include "studies/report/summary/teller.hpp"
+#include "studies/report/summary/summary_context.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "studies/study/sensitivity.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-std::string warning_text(const Wording& say, const SeldomSeen& warning) {
-  const std::string cause = blamed_name(warning.names);
-  const bool is_of_losses = nines::is_of_losses(warning.measure);
-  const std::string figure = is_of_losses ? say("losses", "데이터 손실")
-                             : warning.measure == "unavailability"
-                                 ? say("downtime", "중단 시간")
-                                 : say("failed requests", "요청 실패");
-  if (warning.reason == SeldomSeen::Reason::not_sampled) {
-    return say("Sampled too rarely: {}. The range of the {} includes its possible harm",
-               "표본이 부족함: {}. {}의 범위에 가능한 피해를 포함함", cause, figure);
+std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) {
+  const std::string cause = format_cause(warning.cause_names);
+  const bool is_about_losses = nines::is_loss_measure(warning.measure_key);
+  const std::string measure_name = is_about_losses ? i18n("losses", "데이터 손실")
+                                   : warning.measure_key == "unavailability"
+                                       ? i18n("downtime", "중단 시간")
+                                       : i18n("failed requests", "요청 실패");
+  if (warning.reason == SamplingWarning::Reason::not_sampled) {
+    return i18n("Sampled too rarely: {}. The range of the {} includes its possible harm",
+                "표본이 부족함: {}. {}의 범위에 가능한 피해를 포함함", cause, measure_name);
   }
-  if (warning.reason == SeldomSeen::Reason::disagreement) {
-    return say(
+  if (warning.reason == SamplingWarning::Reason::disagreement) {
+    return i18n(
         "Plain runs and rare-event sampling disagree on {}. The range of the {} spans both",
         "일반 실행과 희귀 이벤트 표본 추출의 결과가 다름: {}. {}의 범위는 두 결과를 모두 포함함",
-        cause, figure);
+        cause, measure_name);
   }
-  if (is_of_losses) {
-    return say(
+  if (is_about_losses) {
+    return i18n(
         "Rare, large losses of {} may be missing, so that their range is too narrow: simulate more "
         "runs",
         "{}의 드물고 큰 손실이 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요", cause);
   }
-  return say(
+  return i18n(
       "Rare, long outages may be missing ({}), so that the range is too narrow: simulate more runs",
       "드물고 긴 장애({})가 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요", cause);
 }
 
-/// Why the runs tell less than they seem to; empty: they do not.
-std::string weakness_of_runs(const Teller& teller) {
-  const Wording& say = teller.say;
-  const StoppedBy stopped_by = teller.report.outcome.stopped_by;
-  if (stopped_by == StoppedBy::interrupt)
-    return say("Interrupted: partial result", "중간에 정지됨: 부분 결과");
+/// Warns if the runs stopped early or undersampled a cause; otherwise returns "".
+std::string run_quality_warning(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const StopReason stop_reason = context.report.outcome.stop_reason;
+  if (stop_reason == StopReason::interrupt)
+    return i18n("Interrupted: partial result", "중간에 정지됨: 부분 결과");
   std::vector<std::string> parts;
-  if (stopped_by == StoppedBy::time)
-    parts.push_back(say("Stopped by --time-limit", "--time-limit에 도달해 정지됨"));
-  if (teller.report.campaign.precision && stopped_by != StoppedBy::precision) {
-    parts.push_back(say("--precision was not reached", "--precision에 도달하지 못함"));
+  if (stop_reason == StopReason::time_limit)
+    parts.push_back(i18n("Stopped by --time-limit", "--time-limit에 도달해 정지됨"));
+  if (context.report.campaign.precision && stop_reason != StopReason::precision) {
+    parts.push_back(i18n("--precision was not reached", "--precision에 도달하지 못함"));
   }
-  std::vector<SeldomSeen> of_outages;
-  for (const ServiceEstimates* const s : teller.services)
-    of_outages.insert(of_outages.end(), s->seldom.begin(), s->seldom.end());
-  if (!of_outages.empty()) {
-    parts.push_back(warning_text(say, of_outages.front()));
-  } else if (std::ranges::any_of(teller.services,
-                                 [](const auto* s) { return is_too_narrow(*s); })) {
-    parts.push_back(say(
+  std::vector<SamplingWarning> service_warnings;
+  for (const ServiceEstimates* const s : context.services)
+    service_warnings.insert(service_warnings.end(), s->warnings.begin(), s->warnings.end());
+  if (!service_warnings.empty()) {
+    parts.push_back(warning_text(i18n, service_warnings.front()));
+  } else if (std::ranges::any_of(context.services,
+                                 [](const auto* s) { return may_underestimate_downtime(*s); })) {
+    parts.push_back(i18n(
         "Rare, long outages may be missing, so that the range is too narrow: simulate more runs",
         "드물고 긴 장애가 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요"));
   }
-  for (const GroupEstimates& group : teller.report.estimates.groups) {
+  for (const GroupEstimates& group : context.report.estimates.groups) {
     if (warnings_of(group).empty()) continue;
-    parts.push_back(warning_text(say, warnings_of(group).front()));
+    parts.push_back(warning_text(i18n, warnings_of(group).front()));
     break;
   }
-  return joined(parts, ". ");
+  return join(parts, ". ");
 }
 
-std::string single_points(const Teller& teller) {
+std::string spof_warning(const SummaryContext& context) {
   std::vector<std::string> names;
   std::set<std::string> seen;
-  for (const ServiceEstimates* const s : teller.services) {
-    for (const std::string& name : single_points_of(*s)) {
-      if (seen.insert(name).second) names.push_back(without_domain(name));
+  for (const ServiceEstimates* const s : context.services) {
+    for (const std::string& name : spof_names(*s)) {
+      if (seen.insert(name).second) names.push_back(without_domain_prefix(name));
     }
   }
   if (names.empty()) return {};
-  return teller.say("Single point{1} of failure: {0}", "단일 장애점(SPOF): {0}",
-                    teller.say.names(names, 5), names.size() > 1 ? "s" : "");
+  return context.i18n("Single point{1} of failure: {0}", "단일 장애점(SPOF): {0}",
+                      context.i18n.join_names(names, 5), names.size() > 1 ? "s" : "");
 }
 
-std::string shortfall(const Teller& teller) {
-  const auto found = shortfall_of(teller.report.topology, teller.report.campaign.horizon_s);
-  if (!found) return {};
-  const Wording& say = teller.say;
-  const std::string when = found->without.empty() ? say("With everything up", "모두 정상이어도")
-                                                  : say("Without {}", "{} 없이는", found->without);
-  return say("{}, {} serves {} of {} requests/s", "{0} {1} 그룹이 초당 요청 {3}건 중 {2}건만 처리",
-             when, found->left.group, number(found->left.capacity_per_s),
-             number(found->left.load_per_s));
+std::string capacity_warning(const SummaryContext& context) {
+  const auto shortfall = find_shortfall(context.report.topology, context.report.campaign.horizon_s);
+  if (!shortfall) return {};
+  const Localiser& i18n = context.i18n;
+  const std::string condition = shortfall->lost_component.empty()
+                                    ? i18n("With everything up", "모두 정상이어도")
+                                    : i18n("Without {}", "{} 없이는", shortfall->lost_component);
+  return i18n("{}, {} serves {} of {} requests/s", "{0} {1} 그룹이 초당 요청 {3}건 중 {2}건만 처리",
+              condition, shortfall->bottleneck.group,
+              format_number(shortfall->bottleneck.capacity_per_s),
+              format_number(shortfall->bottleneck.load_per_s));
 }
 
-std::string without_common_cause(const Teller& teller, const BlindSpots& spots) {
-  const Wording& say = teller.say;
-  if (spots.nothing_fails_together) {
-    return say("Common causes (rack, power, network, zone): nothing in this file fails together",
-               "공통 원인(랙, 전원, 네트워크, 존): 모든 고장을 서로 독립으로 가정");
+std::string common_cause_omission(const SummaryContext& context, const BlindSpots& blind_spots) {
+  const Localiser& i18n = context.i18n;
+  if (blind_spots.has_no_common_cause) {
+    return i18n("Common causes (rack, power, network, zone): nothing in this file fails together",
+                "공통 원인(랙, 전원, 네트워크, 존): 모든 고장을 서로 독립으로 가정");
   }
-  if (spots.independent.empty()) return {};
-  const TopologyGroup& first = *spots.independent.front();
+  if (blind_spots.independent_groups.empty()) return {};
+  const TopologyGroup& first = *blind_spots.independent_groups.front();
   std::vector<std::string> names;
-  if (spots.independent.size() == 1 && first.members.size() == 2) {
-    for (const Ref member : first.members) names.push_back(teller.report.topology.name_of(member));
-    return say("A common cause for {}: they are assumed to fail independently",
-               "{} 공통 원인: 서로 독립적으로 고장 난다고 가정", say.names(names));
+  if (blind_spots.independent_groups.size() == 1 && first.members.size() == 2) {
+    for (const EntityRef member : first.members)
+      names.push_back(context.report.topology.name_of(member));
+    return i18n("A common cause for {}: they are assumed to fail independently",
+                "{} 공통 원인: 서로 독립적으로 고장 난다고 가정", i18n.join_names(names));
   }
-  for (const TopologyGroup* const group : spots.independent) names.push_back(group->whole_name());
-  return say("Common causes within {}: members are assumed to fail independently",
-             "{} 그룹 안의 공통 원인: 구성원이 독립적으로 고장 난다고 가정", say.names(names));
+  for (const TopologyGroup* const group : blind_spots.independent_groups)
+    names.push_back(group->declared_name());
+  return i18n("Common causes within {}: members are assumed to fail independently",
+              "{} 그룹 안의 공통 원인: 구성원이 독립적으로 고장 난다고 가정",
+              i18n.join_names(names));
 }
 
-/// "3 from a source, 14 round numbers".
-std::string origins_of(const Wording& say, const std::vector<InputEffect>& all) {
-  const auto published = static_cast<std::size_t>(
-      std::ranges::count_if(all, [](const auto& one) { return one.input.is_published(); }));
-  const auto round = static_cast<std::size_t>(
-      std::ranges::count_if(all, [](const auto& one) { return one.input.is_round(); }));
+/// Counts the inputs by kind of source: "17 figures: 3 with a source, 14 marked as guessed".
+std::string input_sources_summary(const Localiser& i18n, const std::vector<InputEffect>& inputs) {
+  const auto published = static_cast<std::size_t>(std::ranges::count_if(
+      inputs, [](const auto& effect) { return effect.input.has_real_source(); }));
+  const auto guessed = static_cast<std::size_t>(
+      std::ranges::count_if(inputs, [](const auto& effect) { return effect.input.is_guess(); }));
   std::vector<std::string> parts;
-  if (published > 0) parts.push_back(say("{} with a source", "출처 있음 {}개", grouped(published)));
-  if (round > 0) parts.push_back(say("{} marked as guessed", "어림값 {}개", grouped(round)));
-  const std::size_t bare = all.size() - published - round;
-  if (bare > 0) parts.push_back(say("{} of unstated origin", "출처 없음 {}개", grouped(bare)));
-  return say("{}: {}", "수치 {2}개: {1}", counted(all.size(), "figure"), joined(parts, ", "),
-             all.size());
+  if (published > 0)
+    parts.push_back(i18n("{} with a source", "출처 있음 {}개", format_integer(published)));
+  if (guessed > 0)
+    parts.push_back(i18n("{} marked as guessed", "어림값 {}개", format_integer(guessed)));
+  const std::size_t unsourced = inputs.size() - published - guessed;
+  if (unsourced > 0)
+    parts.push_back(i18n("{} of unstated origin", "출처 없음 {}개", format_integer(unsourced)));
+  return i18n("{}: {}", "수치 {2}개: {1}", format_count(inputs.size(), "figure"), join(parts, ", "),
+              inputs.size());
 }
 
-/// "the repair time of server disk" of "server disk mttr".
-std::string spoken_name(const Wording& say, const Input& input) {
+/// Names an input in words: "server disk mttr" becomes "the repair time of server disk".
+std::string input_label(const Localiser& i18n, const InputValue& input) {
   const std::string& key = input.parameter->key;
-  const std::string name = input.name();
-  const std::string whose = name.substr(0, name.rfind(' '));
+  const std::string name = input.display_name();
+  const std::string owner = name.substr(0, name.rfind(' '));
   if (key == "mttr" || key == "time_to_repair")
-    return say("the repair time of {}", "{} 수리 시간", whose);
+    return i18n("the repair time of {}", "{} 수리 시간", owner);
   const bool is_rate = key == "mttf" || key == "afr" || key == "fit" || key == "time_to_failure";
-  return is_rate ? say("the failure rate of {}", "{} 고장률", whose) : input.name();
+  return is_rate ? i18n("the failure rate of {}", "{} 고장률", owner) : input.display_name();
 }
 
-/// Of the service that is down longest.
-std::vector<std::string> weightiest_inputs(const Teller& teller,
-                                           const std::vector<InputEffect>& all) {
-  const ServiceDoubt* const doubt = teller.doubt_of(*teller.services.front());
+/// Names the inputs that add most uncertainty to the service with the most downtime.
+std::vector<std::string> dominant_input_labels(const SummaryContext& context,
+                                               const std::vector<InputEffect>& inputs) {
+  const ServiceUncertainty* const uncertainty = context.uncertainty_of(*context.services.front());
   std::vector<std::string> names;
-  if (doubt == nullptr) return names;
-  for (const std::uint32_t place : doubt->matter_most) {
-    const auto at =
-        std::ranges::find(all, place, [](const auto& one) { return one.input.place.begin; });
-    if (at != all.end()) names.push_back(spoken_name(teller.say, at->input));
+  if (uncertainty == nullptr) return names;
+  for (const std::uint32_t offset : uncertainty->dominant_inputs) {
+    const auto at = std::ranges::find(inputs, offset,
+                                      [](const auto& effect) { return effect.input.span.begin; });
+    if (at != inputs.end()) names.push_back(input_label(context.i18n, at->input));
   }
   return names;
 }
 
 }  // namespace
 
-std::string scope_of(const Teller& teller) {
-  const Wording& say = teller.say;
-  const Happenings has = happenings_in(teller.report.topology);
-  std::vector<std::string> all{say("failures", "고장")};
-  const auto add = [&](bool is_there, const char* english, const char* korean) {
-    if (is_there) all.push_back(say(english, korean));
+std::string describe_scope(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const ModelledEvents events = find_modelled_events(context.report.topology);
+  std::vector<std::string> included{i18n("failures", "고장")};
+  const auto add = [&](bool is_modelled, const char* english, const char* korean) {
+    if (is_modelled) included.push_back(i18n(english, korean));
   };
-  add(has.releases, "releases", "배포");
-  add(has.work, "planned work", "계획된 작업");
-  add(has.mistakes, "mistakes", "작업 실수");
-  add(has.surges, "load peaks", "부하 급증");
-  add(has.growth, "growth", "부하 증가");
-  add(has.experiments, "experiments", "실험");
-  add(has.faults, "scripted faults", "지정된 고장");
-  std::string text = all.size() == 1 ? say("unplanned failures only", "고장만 반영")
-                                     : say("{}", "{} 반영", say.names(all, all.size()));
-  if (teller.report.memoryless) text += say(", all times exponential", ", 모든 시간은 지수 분포");
-  if (teller.report.campaign.steady_state) text += say(", in the steady state", ", 정상 상태");
+  add(events.has_bad_releases, "releases", "배포");
+  add(events.has_maintenance, "planned work", "계획된 작업");
+  add(events.has_human_error, "mistakes", "작업 실수");
+  add(events.has_surges, "load peaks", "부하 급증");
+  add(events.has_growth, "growth", "부하 증가");
+  add(events.has_experiments, "experiments", "실험");
+  add(events.has_scripted_faults, "scripted faults", "지정된 고장");
+  std::string text = included.size() == 1
+                         ? i18n("unplanned failures only", "고장만 반영")
+                         : i18n("{}", "{} 반영", i18n.join_names(included, included.size()));
+  if (context.report.is_memoryless)
+    text += i18n(", all times exponential", ", 모든 시간은 지수 분포");
+  if (context.report.campaign.steady_state) text += i18n(", in the steady state", ", 정상 상태");
   return text;
 }
 
-std::string unfinished_work(const Wording& say, const Estimates& estimates) {
+std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& estimates) {
   for (const GroupEstimates& group : estimates.groups) {
-    for (const FigureEstimate& figure : group.figures) {
-      if (figure.measure->key != "work_left_over_per_year" || figure.estimate.low < 1) continue;
-      return say(
+    for (const MeasureEstimate& measured : group.extra_measures) {
+      if (measured.measure->key != "work_left_over_per_year" || measured.estimate.low < 1) continue;
+      return i18n(
           "Work on {} is left over {:.0f} times a year; what is not done causes no downtime here",
           "{} 작업이 연간 {:.0f}번 끝나지 않음. 하지 않은 작업의 중단은 세지 않음", group.name,
-          figure.estimate.value);
+          measured.estimate.value);
     }
   }
   return {};
 }
 
-SummaryLines warning_lines(const Teller& teller) {
+SummaryLines warning_lines(const SummaryContext& context) {
   SummaryLines lines;
   for (const std::string& text :
-       {weakness_of_runs(teller), single_points(teller), shortfall(teller),
-        assumed_placement(teller.say, teller.report.topology),
-        unfinished_work(teller.say, teller.report.estimates)}) {
-    if (!text.empty()) lines.push_back({teller.say("Warning", "경고"), text, Tone::warm});
+       {run_quality_warning(context), spof_warning(context), capacity_warning(context),
+        assumed_placement_text(context.i18n, context.report.topology),
+        unfinished_maintenance_text(context.i18n, context.report.estimates)}) {
+    if (!text.empty())
+      lines.push_back({context.i18n("Warning", "경고"), text, SummaryTone::warning});
   }
   return lines;
 }
 
-SummaryLines left_out_lines(const Teller& teller) {
-  const Wording& say = teller.say;
-  const Topology& topology = teller.report.topology;
-  const BlindSpots spots = blind_spots_of(topology);
-  const Happenings has = happenings_in(topology);
+SummaryLines omission_lines(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const Topology& topology = context.report.topology;
+  const BlindSpots blind_spots = find_blind_spots(topology);
+  const ModelledEvents events = find_modelled_events(topology);
   SummaryLines lines;
   const auto add = [&](const std::string& text) {
-    if (!text.empty()) lines.push_back({say("Left out", "빠진 것"), text});
+    if (!text.empty()) lines.push_back({i18n("Left out", "빠진 것"), text});
   };
-  add(without_common_cause(teller, spots));
-  if (!spots.never_fail.empty()) {
-    add(say("Failures of {}: assumed never to happen", "{} 고장: 일어나지 않는다고 가정",
-            say.names(spots.never_fail)));
+  add(common_cause_omission(context, blind_spots));
+  if (!blind_spots.never_failing_components.empty()) {
+    add(i18n("Failures of {}: assumed never to happen", "{} 고장: 일어나지 않는다고 가정",
+             i18n.join_names(blind_spots.never_failing_components)));
   }
-  if (!has.releases && !has.work) {
-    add(has.mistakes
-            ? say("Planned work, such as patches and releases", "패치, 배포 같은 계획된 작업")
-            : say("Planned work, releases and mistakes, which cause most real outages",
-                  "계획된 작업, 배포, 작업 실수: 실제 장애의 주된 원인"));
+  if (!events.has_bad_releases && !events.has_maintenance) {
+    add(events.has_human_error
+            ? i18n("Planned work, such as patches and releases", "패치, 배포 같은 계획된 작업")
+            : i18n("Planned work, releases and mistakes, which cause most real outages",
+                   "계획된 작업, 배포, 작업 실수: 실제 장애의 주된 원인"));
   }
   return lines;
 }
 
-SummaryLines input_lines(const Teller& teller) {
-  const Wording& say = teller.say;
-  const std::vector<InputEffect> all = inputs_of(teller.report.topology).effects;
-  if (all.empty()) return {};
-  const std::string label = say("Inputs", "입력값");
-  const auto ranges = std::ranges::count_if(all, &InputEffect::has_range);
-  const std::string origins = origins_of(say, all);
-  if (ranges == 0) {
-    return {{label, say("{}; how wrong they may be is not counted",
-                        "{}; 입력값의 오차는 위 결과에 반영되지 않음", origins)}};
+SummaryLines input_lines(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const std::vector<InputEffect> inputs = list_input_effects(context.report.topology).effects;
+  if (inputs.empty()) return {};
+  const std::string label = i18n("Inputs", "입력값");
+  const auto range_count = std::ranges::count_if(inputs, &InputEffect::has_range);
+  const std::string sources = input_sources_summary(i18n, inputs);
+  if (range_count == 0) {
+    return {{label, i18n("{}; how wrong they may be is not counted",
+                         "{}; 입력값의 오차는 위 결과에 반영되지 않음", sources)}};
   }
-  if (teller.report.doubt == nullptr) {
+  if (context.report.uncertainty == nullptr) {
     return {{label,
-             say("{}; the ranges of {} are not in this result: --input-uncertainty 60",
-                 "{}; {}개의 범위는 반영되지 않음: --input-uncertainty 60", origins, ranges),
-             Tone::warm}};
+             i18n("{}; the ranges of {} are not in this result: --input-uncertainty 60",
+                  "{}; {}개의 범위는 반영되지 않음: --input-uncertainty 60", sources, range_count),
+             SummaryTone::warning}};
   }
   SummaryLines lines;
-  const std::vector<std::string> most = weightiest_inputs(teller, all);
-  if (teller.services.size() > 1) {
+  const std::vector<std::string> dominant = dominant_input_labels(context, inputs);
+  if (context.services.size() > 1) {
     lines.push_back(
-        {label, say("The ranges above are 90 % ranges of the average, as the inputs are uncertain",
-                    "위의 범위는 입력값의 불확실성을 반영한 평균의 90% 범위")});
-    if (!most.empty()) {
+        {label, i18n("The ranges above are 90 % ranges of the average, as the inputs are uncertain",
+                     "위의 범위는 입력값의 불확실성을 반영한 평균의 90% 범위")});
+    if (!dominant.empty()) {
       lines.push_back(
-          {label, say("That of {} is wide mainly because of {}", "{} 범위의 주된 원인: {}",
-                      teller.services.front()->name, say.names(most))});
+          {label, i18n("That of {} is wide mainly because of {}", "{} 범위의 주된 원인: {}",
+                       context.services.front()->name, i18n.join_names(dominant))});
     }
-  } else if (!most.empty()) {
-    lines.push_back({label, say("The range is wide mainly because of {}", "범위의 주된 원인: {}",
-                                say.names(most))});
+  } else if (!dominant.empty()) {
+    lines.push_back({label, i18n("The range is wide mainly because of {}", "범위의 주된 원인: {}",
+                                 i18n.join_names(dominant))});
   }
-  const auto exact = std::ssize(all) - ranges;
+  const auto exact_count = std::ssize(inputs) - range_count;
   lines.push_back(
-      {label, exact == 0 ? say("{}; all have a range", "{}; 모두 범위 있음", origins)
-                         : say("{}; {} without a range, taken as exact",
-                               "{}; 범위가 없는 {}개의 오차는 반영되지 않음", origins, exact)});
+      {label, exact_count == 0
+                  ? i18n("{}; all have a range", "{}; 모두 범위 있음", sources)
+                  : i18n("{}; {} without a range, taken as exact",
+                         "{}; 범위가 없는 {}개의 오차는 반영되지 않음", sources, exact_count)});
   return lines;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

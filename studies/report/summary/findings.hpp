@@ -1,24 +1,28 @@
-// Phrases that the summary, `--details` and `spof` share: pauses, data loss, assumed placement.
+// Phrases shared by the summary, `--details` and `nines spof`: pauses, data loss and placement.
 #pragma once
 
 #include "studies/estimate/data_loss.hpp"
-#include "studies/report/summary/wording.hpp"
+#include "studies/report/summary/localiser.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-/// Returns at most `most` phrases such as "35 s until a failover if pg-1 fails", longest first.
-std::vector<std::string> pause_phrases(const Wording& say, const std::vector<Pause>& pauses,
-                                       std::size_t most);
-inline std::vector<std::string> pause_phrases(const Wording& say, const ServiceEstimates& service,
-                                              std::size_t most) {
-  return pause_phrases(say, service.single_failures.value_or(SingleFailures{}).pauses, most);
+/// Returns up to `max_phrases` phrases like "35 s until a failover (pg-1)", in the order given.
+std::vector<std::string> pause_phrases(const Localiser& i18n,
+                                       const std::vector<ServicePause>& pauses,
+                                       std::size_t max_phrases);
+inline std::vector<std::string> pause_phrases(const Localiser& i18n,
+                                              const ServiceEstimates& service,
+                                              std::size_t max_phrases) {
+  return pause_phrases(i18n, service.single_failures.value_or(SingleFailures{}).pauses,
+                       max_phrases);
 }
 
-/// Returns what a service loses, or that it was not seen to lose anything. The figures of `loss`
-/// are those of a year or of a run, as `per` says.
-std::string data_loss_text(const Wording& say, const Per& per, const ServiceDataLoss& loss);
+/// Describes a service's data loss, or says that none was observed. The rates in `loss` must
+/// already be scaled to `basis`.
+std::string data_loss_text(const Localiser& i18n, const RateBasis& basis,
+                           const ServiceDataLoss& loss);
 
-/// Says which groups are taken to be rack-aware although the file does not ask for it. Empty: none.
-std::string assumed_placement(const Wording& say, const Topology& topology);
+/// Warns of groups assumed to be rack-aware although the topology does not say so; "" if none.
+std::string assumed_placement_text(const Localiser& i18n, const Topology& topology);
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -4,125 +4,132 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/summary/teller.hpp"
+#include "studies/report/summary/summary_context.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-std::string sentence_of(const Teller& teller, const ServiceEstimates& s,
-                        const std::vector<Cause>& causes) {
-  const Wording& say = teller.say;
-  if (is_led_by_requests(s)) {
-    const double failed = failed_share_of(s).value_or(Estimate{}).value;
-    const std::string serves =
-        say("{} serves {} % of its requests.", "{} 서비스는 요청의 {}%를 처리합니다.", s.name,
-            percent(1.0 - failed, failed));
-    return causes.empty() ? serves
-                          : say("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
-                                serves, causes.front().words);
+std::string headline_sentence(const SummaryContext& context, const ServiceEstimates& s,
+                              const std::vector<LabelledCause>& causes) {
+  const Localiser& i18n = context.i18n;
+  if (failed_requests_dominate(s)) {
+    const double failed_share = failed_request_share(s).value_or(Estimate{}).value;
+    const std::string requests_sentence =
+        i18n("{} serves {} % of its requests.", "{} 서비스는 요청의 {}%를 처리합니다.", s.name,
+             format_percent(1.0 - failed_share, failed_share));
+    return causes.empty() ? requests_sentence
+                          : i18n("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
+                                 requests_sentence, causes.front().label);
   }
   if (is_beyond_nine_nines(s)) {
-    return say("In this model the downtime of {} is negligible. Unmodelled causes will dominate.",
-               "이 모델에서 {} 서비스의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.",
-               s.name);
+    return i18n("In this model the downtime of {} is negligible. Unmodelled causes will dominate.",
+                "이 모델에서 {} 서비스의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.",
+                s.name);
   }
-  if (s.none_seen && std::isinf(s.nines.low)) {
-    return say("{} is never down: nothing that it needs fails.",
-               "{} 서비스는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", s.name);
+  if (s.no_downtime_seen && std::isinf(s.nines.low)) {
+    return i18n("{} is never down: nothing that it needs fails.",
+                "{} 서비스는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", s.name);
   }
-  const std::uint64_t runs = teller.report.outcome.summary.runs;
-  if (s.none_seen) {
-    return teller.is_yearly() ? say("{} was not down once in {}.",
-                                    "{0} 서비스는 {2}년 동안 한 번도 중단되지 않았습니다.", s.name,
-                                    counted(runs, "year"), grouped(runs))
-                              : say("{} was not down once in {}.",
-                                    "{0} 서비스는 실행 {2}회 동안 한 번도 중단되지 않았습니다.",
-                                    s.name, counted(runs, "run"), grouped(runs));
+  const std::uint64_t runs = context.report.outcome.summary.runs;
+  if (s.no_downtime_seen) {
+    return context.has_one_year_runs()
+               ? i18n("{} was not down once in {}.",
+                      "{0} 서비스는 {2}년 동안 한 번도 중단되지 않았습니다.", s.name,
+                      format_count(runs, "year"), format_integer(runs))
+               : i18n("{} was not down once in {}.",
+                      "{0} 서비스는 실행 {2}회 동안 한 번도 중단되지 않았습니다.", s.name,
+                      format_count(runs, "run"), format_integer(runs));
   }
-  const std::string down = teller.per(say.time(s.downtime_per_year_s.value));
-  if (causes.empty()) return say("{} is down {}.", "{} 서비스는 {} 중단됩니다.", s.name, down);
+  const std::string downtime = context.per_period(i18n.duration(s.downtime_per_year_s.value));
+  if (causes.empty()) return i18n("{} is down {}.", "{} 서비스는 {} 중단됩니다.", s.name, downtime);
   return causes.front().share.value >= 0.5
-             ? say("{} is down {}. Main cause: {}.", "{} 서비스는 {} 중단됩니다. 주된 원인: {}.",
-                   s.name, down, causes.front().words)
-             : say("{} is down {}. Largest cause: {}.",
-                   "{} 서비스는 {} 중단됩니다. 가장 큰 원인: {}.", s.name, down,
-                   causes.front().words);
+             ? i18n("{} is down {}. Main cause: {}.", "{} 서비스는 {} 중단됩니다. 주된 원인: {}.",
+                    s.name, downtime, causes.front().label)
+             : i18n("{} is down {}. Largest cause: {}.",
+                    "{} 서비스는 {} 중단됩니다. 가장 큰 원인: {}.", s.name, downtime,
+                    causes.front().label);
 }
 
-/// What the names in a set of failures stand for.
-class Culprits {
+/// Resolves the names in a cut set to component indices.
+class CauseResolver {
  public:
-  Culprits(const Topology& topology, const std::string& service) : topology_(topology) {
+  CauseResolver(const Topology& topology, const std::string& service) : topology_(topology) {
     for (std::size_t c = 0; c < topology.components.size(); ++c)
-      refs_[topology.components[c].name] = {false, c};
+      entity_by_name_[topology.components[c].name] = {false, c};
     for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-      refs_[topology.groups[g].name] = {true, g};
-      refs_.try_emplace(topology.groups[g].whole_name(), Ref{true, g});
+      entity_by_name_[topology.groups[g].name] = {true, g};
+      entity_by_name_.try_emplace(topology.groups[g].declared_name(), EntityRef{true, g});
     }
-    const auto asked = std::ranges::find(topology.services, service, &TopologyService::name);
-    if (asked != topology.services.end()) refs_.try_emplace(kLoadAlone, Ref{false, asked->from});
+    const auto match = std::ranges::find(topology.services, service, &TopologyService::name);
+    if (match != topology.services.end())
+      entity_by_name_.try_emplace(kLoadOnlyLabel, EntityRef{false, match->client});
   }
 
-  std::vector<std::size_t> of(const std::string& name) const {
-    const auto at = refs_.find(name.substr(0, name.find(": ")));
-    return at == refs_.end() ? std::vector<std::size_t>{} : topology_.leaves_of(at->second);
+  std::vector<std::size_t> components_of(const std::string& name) const {
+    const auto at = entity_by_name_.find(name.substr(0, name.find(": ")));
+    return at == entity_by_name_.end() ? std::vector<std::size_t>{}
+                                       : topology_.leaf_components(at->second);
   }
 
  private:
   const Topology& topology_;
-  std::map<std::string, Ref> refs_;
+  std::map<std::string, EntityRef> entity_by_name_;
 };
 
 }  // namespace
 
-Headline headline_of(const Report& report, Language language, std::size_t service) {
+ServiceHeadline make_headline(const RunReport& report, Language language, std::size_t service) {
   const SummaryOptions options{language};
-  const Teller teller = teller_of(report, options);
-  const ServiceEstimates& s = teller.estimates.services.at(service);
-  std::vector<Cause> causes = leading_causes(teller, s);
-  return {sentence_of(teller, s, causes),
-          verdicts_on(teller, teller.estimates.services.at(s.part_of.value_or(service))),
+  const SummaryContext context = make_summary_context(report, options);
+  const ServiceEstimates& s = context.estimates.services.at(service);
+  std::vector<LabelledCause> causes = leading_causes(context, s);
+  return {headline_sentence(context, s, causes),
+          objective_verdicts(context, context.estimates.services.at(s.parent.value_or(service))),
           std::move(causes)};
 }
 
-Blame blame_of(const Report& report, Language language, std::size_t service) {
+DowntimeAttribution attribute_downtime(const RunReport& report, Language language,
+                                       std::size_t service) {
   const ServiceEstimates& s = report.estimates.services.at(service);
-  const Culprits culprits(report.topology,
-                          report.estimates.services[s.part_of.value_or(service)].name);
-  constexpr std::size_t kMostInWords = 200;
-  Blame blame;
-  for (const BlameShare& set : s.by_set) {
-    std::set<std::size_t> all;
+  const CauseResolver resolver(report.topology,
+                               report.estimates.services[s.parent.value_or(service)].name);
+  constexpr std::size_t kMaxLabelledSets = 200;
+  DowntimeAttribution attribution;
+  for (const CauseShare& set : s.downtime_by_cut_set) {
+    std::set<std::size_t> components;
     for (const std::string& name : set.names) {
-      for (const std::size_t c : culprits.of(name)) all.insert(c);
+      for (const std::size_t c : resolver.components_of(name)) components.insert(c);
     }
-    if (all.empty()) continue;
-    for (const std::size_t c : all)
-      add_share(blame.of_component.try_emplace(c, Estimate{0, 0, 0}).first->second, set.share);
-    if (set.names.size() == 2 && all.size() == 2)
-      blame.pairs.push_back({*all.begin(), *all.rbegin(), set.share.value});
-    const bool in_words = blame.sets.size() < kMostInWords;
-    blame.sets.push_back(
-        {{all.begin(), all.end()},
-         {in_words ? words_of_set(report.topology, Wording(language), set.names) : "", set.share}});
+    if (components.empty()) continue;
+    for (const std::size_t c : components)
+      add_share(attribution.share_by_component.try_emplace(c, Estimate{0, 0, 0}).first->second,
+                set.share);
+    if (set.names.size() == 2 && components.size() == 2)
+      attribution.pairs.push_back({*components.begin(), *components.rbegin(), set.share.value});
+    const bool needs_label = attribution.cut_sets.size() < kMaxLabelledSets;
+    attribution.cut_sets.push_back(
+        {{components.begin(), components.end()},
+         {needs_label ? describe_cut_set(report.topology, Localiser(language), set.names) : "",
+          set.share}});
   }
-  return blame;
+  return attribution;
 }
 
-Cause Blame::among(const std::vector<std::size_t>& components) const {
-  const std::set<std::size_t> asked(components.begin(), components.end());
-  Cause all{{}, {0.0, 0.0, 0.0}};
-  std::map<std::string, double> by_words;
-  for (const Set& set : sets) {
-    if (std::ranges::none_of(set.components, [&](std::size_t c) { return asked.contains(c); }))
+LabelledCause DowntimeAttribution::cause_involving(
+    const std::vector<std::size_t>& components) const {
+  const std::set<std::size_t> wanted(components.begin(), components.end());
+  LabelledCause total{{}, {0.0, 0.0, 0.0}};
+  std::map<std::string, double> share_by_label;
+  for (const AttributedCutSet& set : cut_sets) {
+    if (std::ranges::none_of(set.components, [&](std::size_t c) { return wanted.contains(c); }))
       continue;
-    add_share(all.share, set.cause.share);
-    if (!set.cause.words.empty()) by_words[set.cause.words] += set.cause.share.value;
+    add_share(total.share, set.cause.share);
+    if (!set.cause.label.empty()) share_by_label[set.cause.label] += set.cause.share.value;
   }
-  const auto most =
-      std::ranges::max_element(by_words, {}, [](const auto& one) { return one.second; });
-  if (most != by_words.end()) all.words = most->first;
-  return all;
+  const auto largest =
+      std::ranges::max_element(share_by_label, {}, [](const auto& entry) { return entry.second; });
+  if (largest != share_by_label.end()) total.label = largest->first;
+  return total;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,56 +1,57 @@
-// The result of one service for pictures: the same words as in the summary, but piece by piece.
+// One service's result for diagrams and the GUI: the phrases of the summary, as structured data.
 #pragma once
 
 #include <map>
 
 #include "studies/report/summary/summary.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-struct Cause {
-  std::string words;
-  Estimate share;  ///< of the downtime; the range of a sum is the sum of the ranges
+struct LabelledCause {
+  std::string label;
+  Estimate share;  ///< fraction of the downtime; merged causes add up their confidence limits
 };
 
 struct ObjectiveVerdict {
-  std::string objective;  ///< "Outages of at most 1 h"
-  std::string outcome;    ///< "met in 91 years of 100"
-  Tone tone = Tone::plain;
+  std::string objective;  ///< such as "Outages of at most 1 h (RTO)"
+  std::string outcome;    ///< such as "met in 91 years of 100"
+  SummaryTone tone = SummaryTone::plain;
 };
 
-struct Headline {
-  std::string sentence;  ///< "shop is down 1 h 45 min a year, mostly by releases."
+struct ServiceHeadline {
+  std::string sentence;  ///< such as "shop is down 1 h 45 min a year. Main cause: releases."
   std::vector<ObjectiveVerdict> verdicts;
-  std::vector<Cause> causes;  ///< largest first
+  std::vector<LabelledCause> causes;  ///< largest share first
 };
 
-/// `service`: its place in the estimates.
-Headline headline_of(const Report& report, Language language, std::size_t service);
+/// Returns the headline of the service with this index in `Estimates::services`.
+ServiceHeadline make_headline(const RunReport& report, Language language, std::size_t service);
 
-/// Who is involved in how much of the downtime. A set of failures counts for each of its
-/// components, the wait of a group for each member, too much load for the client.
-struct Blame {
-  std::map<std::size_t, Estimate> of_component;
-  struct Pair {
+/// The share of a service's downtime that involves each component. A cut set counts for each of its
+/// components, a group's delay (such as a failover) for each member, overload for the client.
+struct DowntimeAttribution {
+  std::map<std::size_t, Estimate> share_by_component;
+  struct ComponentPair {
     std::size_t first = 0;
     std::size_t second = 0;
     double share = 0.0;
   };
-  std::vector<Pair> pairs;  ///< down only when both are; largest first
-  struct Set {
+  std::vector<ComponentPair> pairs;  ///< cut sets of two components, largest share first
+  struct AttributedCutSet {
     std::vector<std::size_t> components;
-    Cause cause;
+    LabelledCause cause;
   };
-  std::vector<Set> sets;
+  std::vector<AttributedCutSet> cut_sets;
 
-  /// The share of the sets that involve any of these, in the words of the largest.
-  Cause among(const std::vector<std::size_t>& components) const;
+  /// Returns the total share of the cut sets with any of `components`, labelled as the largest one.
+  LabelledCause cause_involving(const std::vector<std::size_t>& components) const;
 };
-Blame blame_of(const Report& report, Language language, std::size_t service);
+DowntimeAttribution attribute_downtime(const RunReport& report, Language language,
+                                       std::size_t service);
 
-/// 0 below 1 % of the downtime, 1 to 10 %, 2 to 50 %, 3 above.
-inline std::size_t step_of_share(double share) {
+/// Returns 0 for a share below 1 %, 1 below 10 %, 2 up to 50 %, and 3 above that.
+inline std::size_t share_colour_level(double share) {
   return share < 0.01 ? 0 : share < 0.1 ? 1 : share <= 0.5 ? 2 : 3;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

@@ -1,4 +1,5 @@
-// The summary of a run: the lines with which the terminal, the report and the front end begin.
+// The summary of a run: about a dozen lines that lead the terminal output, HTML report and GUI.
+// Start at `make_summary`, which collects lines from the functions in summary_context.hpp.
 #pragma once
 
 #include <optional>
@@ -6,39 +7,39 @@
 #include <vector>
 
 #include "studies/report/report.hpp"
-#include "studies/report/summary/wording.hpp"
+#include "studies/report/summary/localiser.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
-enum class Tone : unsigned char { plain, good, warm, bad };
+enum class SummaryTone : unsigned char { plain, good, warning, bad };
 
 struct SummaryLine {
-  std::string label;  ///< lines of one label stand together, and it is shown once
+  std::string label;  ///< consecutive lines with the same label show it only once
   std::string text;
-  Tone tone = Tone::plain;
-  bool is_extra = false;   ///< it goes first where there are too many lines
-  bool is_urgent = false;  ///< the figure of the downtime must not be shown without it
+  SummaryTone tone = SummaryTone::plain;
+  bool is_optional = false;  ///< dropped first if there are too many lines
+  bool is_caveat = false;    ///< must be shown wherever the downtime is shown
 };
 using SummaryLines = std::vector<SummaryLine>;
 
 struct RunSummary {
   std::string name;
-  std::string scope;  ///< what was simulated: "unplanned failures only"
-  std::string runs;   ///< "10,000 simulated years"
+  std::string scope_text;  ///< what was simulated, such as "unplanned failures only"
+  std::string runs_text;   ///< how much was simulated, such as "10,000 simulated years"
   SummaryLines lines;
-  std::string in_terminal = {};  ///< follows the last line there: how to get all results
+  std::string terminal_hint = {};  ///< appended in the terminal: how to get all results
 };
 
 struct SummaryOptions {
   Language language = Language::english;
-  std::string file = {};            ///< as commands would name it
-  std::string changes = {};         ///< by options: "--without zone-2"
-  std::optional<double> gate = {};  ///< share of the runs that must meet each objective
+  std::string topology_path = {};    ///< used in suggested commands
+  std::string what_if_options = {};  ///< flags that changed the topology: "--without zone-2"
+  std::optional<double> required_share = {};  ///< share of runs that `--check` requires
 };
 
-/// At most twelve lines with its head, and two more for each service where there are several.
-RunSummary summary_of(const Report& report, const SummaryOptions& options);
+/// Returns a summary of at most 12 lines with its title, plus two per service if there are several.
+RunSummary make_summary(const RunReport& report, const SummaryOptions& options);
 
-std::string summary_text(const RunSummary& summary, const Paint& paint);
+std::string summary_text(const RunSummary& summary, const AnsiStyle& style);
 
-}  // namespace nines::cli
+}  // namespace nines::report

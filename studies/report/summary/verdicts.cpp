@@ -1,237 +1,260 @@
-// The verdict on each objective.
+// The summary lines that say whether each objective is met.
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/summary/teller.hpp"
+#include "studies/report/summary/summary_context.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-constexpr double kSeldomMissed = 0.01;  // share of the runs below which an objective is called met
+constexpr double kRareMissShare = 0.01;  // below this share of missed runs, the verdict is "met"
 
-bool is_of_a_service(const ObjectiveEstimate& o) {
-  return !o.of.empty() && o.name != "experiments";
+bool is_service_objective(const ObjectiveEstimate& o) {
+  return !o.subject.empty() && o.name != "experiments";
 }
 
-std::string target_of(const Teller& teller, const ObjectiveEstimate& o) {
-  const Wording& say = teller.say;
+std::string target_text(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const Localiser& i18n = context.i18n;
   if (o.name == "availability") {
-    if (teller.report.campaign.questions.hours)
-      return say("Up {} of the service hours", "서비스 시간 가용성 {}", say.target(o.target));
-    const std::string allowed = say.rough_time((1.0 - o.target) * teller.report.campaign.horizon_s);
-    return teller.is_yearly()
-               ? say("Up {} (down at most {} a year)", "가용성 {}(중단 연간 {} 이내)",
-                     say.target(o.target), allowed)
-               : say("Up {} (down at most {} a run)", "가용성 {}(중단 실행당 {} 이내)",
-                     say.target(o.target), allowed);
+    if (context.report.campaign.measure_options.service_hours)
+      return i18n("Up {} of the service hours", "서비스 시간 가용성 {}",
+                  i18n.exact_percent(o.target));
+    const std::string allowed =
+        i18n.rough_duration((1.0 - o.target) * context.report.campaign.horizon_s);
+    return context.has_one_year_runs()
+               ? i18n("Up {} (down at most {} a year)", "가용성 {}(중단 연간 {} 이내)",
+                      i18n.exact_percent(o.target), allowed)
+               : i18n("Up {} (down at most {} a run)", "가용성 {}(중단 실행당 {} 이내)",
+                      i18n.exact_percent(o.target), allowed);
   }
   if (o.name == "requests")
-    return say("{} of requests served", "요청 {} 처리", say.target(o.target));
+    return i18n("{} of requests served", "요청 {} 처리", i18n.exact_percent(o.target));
   if (o.name == "rto_s")
-    return say("Outages of at most {} (RTO)", "장애 1회 {} 이내(RTO)", say.time(o.target));
+    return i18n("Outages of at most {} (RTO)", "장애 1회 {} 이내(RTO)", i18n.duration(o.target));
   if (o.name == "rpo_s") {
-    return say("Recovery point of at most {} (RPO)", "목표 복구 시점 {} 이내(RPO)",
-               say.time(o.target));
+    return i18n("Recovery point of at most {} (RPO)", "목표 복구 시점 {} 이내(RPO)",
+                i18n.duration(o.target));
   }
-  if (o.name == "experiments") return say("Experiments with {}", "{} 실험", o.of);
-  return o.target == 0 ? say("No acknowledged write lost (RPO)", "승인된 쓰기 유실 없음(RPO)")
-                       : say("Losses of at most {} writes (RPO)", "유실 1회 쓰기 {}건 이내(RPO)",
-                             number(o.target));
+  if (o.name == "experiments") return i18n("Experiments with {}", "{} 실험", o.subject);
+  return o.target == 0 ? i18n("No acknowledged write lost (RPO)", "승인된 쓰기 유실 없음(RPO)")
+                       : i18n("Losses of at most {} writes (RPO)", "유실 1회 쓰기 {}건 이내(RPO)",
+                              format_number(o.target));
 }
 
-/// "8 years of 100", "1 year of 3,700".
-std::string odds_of(const Teller& teller, double share) {
+/// Formats a share of the runs as a frequency: "8 years of 100", "1 year of 3,700".
+std::string frequency_text(const SummaryContext& context, double share) {
   share = std::max(share, 1e-9);
-  const bool seldom = share < kSeldomMissed;
-  const double some = seldom        ? 1.0
-                      : share < 1.0 ? std::min(99.0, std::round(100.0 * share))
-                                    : 100.0;
-  const std::string all = seldom ? rough(1.0 / share) : "100";
-  const char* const plural = some > 1 ? "s" : "";
-  return teller.is_yearly()
-             ? teller.say("{0} year{2} of {1}", "{1}년 중 {0}년", some, all, plural)
-             : teller.say("{0} run{2} of {1}", "실행 {1}회 중 {0}회", some, all, plural);
+  const bool is_rare = share < kRareMissShare;
+  const double numerator = is_rare       ? 1.0
+                           : share < 1.0 ? std::min(99.0, std::round(100.0 * share))
+                                         : 100.0;
+  const std::string denominator = is_rare ? format_rough(1.0 / share) : "100";
+  const char* const plural = numerator > 1 ? "s" : "";
+  return context.has_one_year_runs()
+             ? context.i18n("{0} year{2} of {1}", "{1}년 중 {0}년", numerator, denominator, plural)
+             : context.i18n("{0} run{2} of {1}", "실행 {1}회 중 {0}회", numerator, denominator,
+                            plural);
 }
 
-/// Where the draws of doubtful inputs miss it clearly more often.
-std::string with_doubt(const Teller& teller, const ObjectiveEstimate& o) {
-  const InputDoubt* const doubt = teller.report.doubt;
-  const auto number = static_cast<std::size_t>(&o - teller.estimates.objectives.data());
-  if (doubt == nullptr || number >= doubt->objectives_met.size()) return {};
-  const double missed = 1.0 - doubt->objectives_met[number];
-  if (missed < 1.0 - o.met.low + 2 * kSeldomMissed) return {};
-  return teller.say("; over the ranges of the inputs missed in {}",
-                    "; 입력값 범위를 반영하면 {} 미달", odds_of(teller, missed));
+/// Returns a note if the objective is missed clearly more often under input uncertainty, else "".
+std::string uncertainty_note(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const InputUncertainty* const uncertainty = context.report.uncertainty;
+  const auto objective_index = static_cast<std::size_t>(&o - context.estimates.objectives.data());
+  if (uncertainty == nullptr || objective_index >= uncertainty->objective_probabilities.size())
+    return {};
+  const double miss_share = 1.0 - uncertainty->objective_probabilities[objective_index];
+  if (miss_share < 1.0 - o.met_probability.low + 2 * kRareMissShare) return {};
+  return context.i18n("; over the ranges of the inputs missed in {}",
+                      "; 입력값 범위를 반영하면 {} 미달", frequency_text(context, miss_share));
 }
 
-/// "violated in 8 years of 100"; an upper limit if no run had a violation.
-std::string violations_of(const Teller& teller, const ObjectiveEstimate& o) {
-  const double violated = 1.0 - o.met.value;
-  return violated >= 1e-9 ? teller.say("violated in {}", "{} 위반", odds_of(teller, violated))
-                          : teller.say("violated in less than {}", "위반은 {} 미만",
-                                       odds_of(teller, 1.0 - o.met.low));
+/// Returns "violated in 8 years of 100", or an upper limit if no run had a violation.
+std::string violation_frequency_text(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const double violated = 1.0 - o.met_probability.value;
+  return violated >= 1e-9
+             ? context.i18n("violated in {}", "{} 위반", frequency_text(context, violated))
+             : context.i18n("violated in less than {}", "위반은 {} 미만",
+                            frequency_text(context, 1.0 - o.met_probability.low));
 }
 
-SummaryLine missed_by_requests(const Teller& teller, const ObjectiveEstimate& o) {
-  const Wording& say = teller.say;
-  const double missed = 1.0 - o.met_counting_requests.value_or(o.met).value;
-  const std::string when = missed > 1.0 - teller.options.gate.value_or(kDefaultGate)
-                               ? say("in {}", "{}", odds_of(teller, missed))
-                               : say("on average", "평균");
+SummaryLine missed_by_requests_line(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const Localiser& i18n = context.i18n;
+  const double miss_share = 1.0 - o.met_with_requests_probability.value_or(o.met_probability).value;
+  const std::string frequency =
+      miss_share > 1.0 - context.options.required_share.value_or(kDefaultRequiredShare)
+          ? i18n("in {}", "{}", frequency_text(context, miss_share))
+          : i18n("on average", "평균");
   return {{},
-          say("MISSED {}, as failed requests count unless the service sets serves_at_least",
-              "{} 미달: serves_at_least가 없으면 실패한 요청도 셉니다", when),
-          Tone::bad};
+          i18n("MISSED {}, as failed requests count unless the service sets serves_at_least",
+               "{} 미달: serves_at_least가 없으면 실패한 요청도 셉니다", frequency),
+          SummaryTone::bad};
 }
 
-/// Without a label and a target.
-SummaryLine judged(const Teller& teller, const ObjectiveEstimate& o) {
-  const Wording& say = teller.say;
-  const ObjectiveStatus status = status_of(o, teller.options.gate.value_or(kDefaultGate));
-  if (status == ObjectiveStatus::missed_by_requests) return missed_by_requests(teller, o);
-  const double missed = 1.0 - o.met_counting_requests.value_or(o.met).value;
-  const std::optional<double> gate = teller.options.gate;
-  const std::string doubt = with_doubt(teller, o);
+/// Returns the outcome of an objective, such as "met in 91 years of 100", without label or target.
+SummaryLine outcome_line(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const Localiser& i18n = context.i18n;
+  const ObjectiveStatus status =
+      objective_status(o, context.options.required_share.value_or(kDefaultRequiredShare));
+  if (status == ObjectiveStatus::missed_by_requests) return missed_by_requests_line(context, o);
+  const double miss_share = 1.0 - o.met_with_requests_probability.value_or(o.met_probability).value;
+  const std::optional<double> required_share = context.options.required_share;
+  const std::string note = uncertainty_note(context, o);
   if (status == ObjectiveStatus::missed) {
-    const std::string allowed =
-        gate ? say("; --check allows {:.10g}", "; --check 허용치 {:.10g}", 100.0 - 100.0 * *gate)
-             : "";
+    const std::string allowed = required_share
+                                    ? i18n("; --check allows {:.10g}", "; --check 허용치 {:.10g}",
+                                           100.0 - 100.0 * *required_share)
+                                    : "";
     return {{},
-            say("MISSED in {}", "{} 미달", odds_of(teller, missed)) +
-                (missed < kSeldomMissed && gate
-                     ? say("; --check asks for {}", "; --check 기준 {}", say.target(*gate))
+            i18n("MISSED in {}", "{} 미달", frequency_text(context, miss_share)) +
+                (miss_share < kRareMissShare && required_share
+                     ? i18n("; --check asks for {}", "; --check 기준 {}",
+                            i18n.exact_percent(*required_share))
                      : allowed) +
-                doubt,
-            Tone::bad};
+                note,
+            SummaryTone::bad};
   }
   if (status == ObjectiveStatus::missed_on_average) {
-    const std::string when =
-        missed > 0 ? say(", though met in {}", "(단 {} 충족)", odds_of(teller, 1.0 - missed)) : "";
-    return {{}, say("MISSED on average", "평균 미달") + when + doubt, Tone::bad};
+    const std::string frequency = miss_share > 0 ? i18n(", though met in {}", "(단 {} 충족)",
+                                                        frequency_text(context, 1.0 - miss_share))
+                                                 : "";
+    return {{}, i18n("MISSED on average", "평균 미달") + frequency + note, SummaryTone::bad};
   }
   if (is_recovery_objective(o.name)) {
-    const bool is_good = missed < kSeldomMissed && o.met.low >= 0.95 && doubt.empty();
+    const bool is_good =
+        miss_share < kRareMissShare && o.met_probability.low >= 0.95 && note.empty();
     return {{},
-            (missed < kSeldomMissed
-                 ? say("met, {}", "충족, {}", violations_of(teller, o))
-                 : say("mostly met, but {}", "대체로 충족, 단 {}", violations_of(teller, o))) +
-                doubt,
-            is_good ? Tone::good : Tone::warm};
+            (miss_share < kRareMissShare
+                 ? i18n("met, {}", "충족, {}", violation_frequency_text(context, o))
+                 : i18n("mostly met, but {}", "대체로 충족, 단 {}",
+                        violation_frequency_text(context, o))) +
+                note,
+            is_good ? SummaryTone::good : SummaryTone::warning};
   }
-  if (missed >= kSeldomMissed)
-    return {{}, say("met in {}", "{} 충족", odds_of(teller, 1.0 - missed)) + doubt, Tone::warm};
-  if (o.met.low < 0.95) {
+  if (miss_share >= kRareMissShare)
     return {{},
-            say("met, but in only {0}", "충족, 단 실행이 {1}회뿐",
-                counted(teller.report.outcome.summary.runs, "run"),
-                teller.report.outcome.summary.runs) +
-                doubt,
-            Tone::warm};
+            i18n("met in {}", "{} 충족", frequency_text(context, 1.0 - miss_share)) + note,
+            SummaryTone::warning};
+  if (o.met_probability.low < 0.95) {
+    return {{},
+            i18n("met, but in only {0}", "충족, 단 실행이 {1}회뿐",
+                 format_count(context.report.outcome.summary.runs, "run"),
+                 context.report.outcome.summary.runs) +
+                note,
+            SummaryTone::warning};
   }
-  return {{}, say("met", "충족") + doubt, doubt.empty() ? Tone::good : Tone::warm};
+  return {{}, i18n("met", "충족") + note, note.empty() ? SummaryTone::good : SummaryTone::warning};
 }
 
-SummaryLine line_of(const Teller& teller, const ObjectiveEstimate& o) {
-  SummaryLine line = judged(teller, o);
-  line.text = target_of(teller, o) + ": " + line.text;
+SummaryLine objective_line(const SummaryContext& context, const ObjectiveEstimate& o) {
+  SummaryLine line = outcome_line(context, o);
+  line.text = target_text(context, o) + ": " + line.text;
   return line;
 }
 
-/// Which services miss an objective, and which meet all of theirs.
-SummaryLines by_whom(const Teller& teller) {
-  std::map<std::string, Tone> tones;
-  for (const ObjectiveEstimate& o : teller.estimates.objectives) {
-    if (is_of_a_service(o)) tones[o.of] = std::max(tones[o.of], line_of(teller, o).tone);
+/// Returns one line that lists the services by verdict: missed, mostly met or met.
+SummaryLines services_by_verdict(const SummaryContext& context) {
+  std::map<std::string, SummaryTone> tones;
+  for (const ObjectiveEstimate& o : context.estimates.objectives) {
+    if (is_service_objective(o))
+      tones[o.subject] = std::max(tones[o.subject], objective_line(context, o).tone);
   }
-  std::map<Tone, std::vector<std::string>> names;
-  for (const ServiceEstimates* const s : teller.services) names[tones[s->name]].push_back(s->name);
+  std::map<SummaryTone, std::vector<std::string>> names;
+  for (const ServiceEstimates* const s : context.services) names[tones[s->name]].push_back(s->name);
   std::vector<std::string> parts;
-  Tone worst = Tone::plain;
-  const auto add = [&](Tone tone, const char* english, const char* korean) {
+  SummaryTone worst = SummaryTone::plain;
+  const auto add = [&](SummaryTone tone, const char* english, const char* korean) {
     if (names[tone].empty()) return;
-    parts.push_back(teller.say(english, korean, teller.say.names(names[tone])));
+    parts.push_back(context.i18n(english, korean, context.i18n.join_names(names[tone])));
     worst = std::max(worst, tone);
   };
-  add(Tone::bad, "MISSED by {}", "미달: {}");
-  add(Tone::warm, teller.is_yearly() ? "met in most years by {}" : "met in most runs by {}",
+  add(SummaryTone::bad, "MISSED by {}", "미달: {}");
+  add(SummaryTone::warning,
+      context.has_one_year_runs() ? "met in most years by {}" : "met in most runs by {}",
       "대체로 충족: {}");
-  add(Tone::good, "met by {}", "충족: {}");
-  const ObjectiveEstimate* riskiest = nullptr;  // of the RTOs that are called met
-  for (const ObjectiveEstimate& o : teller.estimates.objectives) {
-    if (!is_of_a_service(o) || o.name != "rto_s" || tones[o.of] == Tone::bad) continue;
-    if (riskiest == nullptr || o.met.value < riskiest->met.value) riskiest = &o;
+  add(SummaryTone::good, "met by {}", "충족: {}");
+  const ObjectiveEstimate* riskiest = nullptr;  // the most violated RTO that is not missed
+  for (const ObjectiveEstimate& o : context.estimates.objectives) {
+    if (!is_service_objective(o) || o.name != "rto_s" || tones[o.subject] == SummaryTone::bad)
+      continue;
+    if (riskiest == nullptr || o.met_probability.value < riskiest->met_probability.value)
+      riskiest = &o;
   }
   if (riskiest != nullptr) {
-    parts.push_back(teller.say("the RTO of {} is {}", "{} RTO: {}", riskiest->of,
-                               violations_of(teller, *riskiest)));
+    parts.push_back(context.i18n("the RTO of {} is {}", "{} RTO: {}", riskiest->subject,
+                                 violation_frequency_text(context, *riskiest)));
   }
-  return parts.empty() ? SummaryLines{} : SummaryLines{{{}, joined(parts, "; "), worst}};
+  return parts.empty() ? SummaryLines{} : SummaryLines{{{}, join(parts, "; "), worst}};
 }
 
 }  // namespace
 
-SummaryLine verdict_of(const Teller& teller, const ServiceEstimates& service) {
-  SummaryLines all;
-  for (const ObjectiveEstimate& o : teller.estimates.objectives) {
-    if (is_of_a_service(o) && o.of == service.name) all.push_back(line_of(teller, o));
+SummaryLine service_verdict_line(const SummaryContext& context, const ServiceEstimates& service) {
+  SummaryLines lines;
+  for (const ObjectiveEstimate& o : context.estimates.objectives) {
+    if (is_service_objective(o) && o.subject == service.name)
+      lines.push_back(objective_line(context, o));
   }
-  if (all.empty()) return {};
-  constexpr std::size_t kWidest = 100;  // beyond which only the worst and the missed ones are told
-  std::ranges::stable_sort(all, std::greater<>(), &SummaryLine::tone);
-  while (all.size() > 1 && all.back().tone != Tone::bad &&
-         columns(joined(all, ". ", &SummaryLine::text)) > kWidest)
-    all.pop_back();
-  return {{}, joined(all, ". ", &SummaryLine::text), all.front().tone};
+  if (lines.empty()) return {};
+  constexpr std::size_t kMaxLineWidth = 100;  // shorten by dropping verdicts that are met
+  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
+  while (lines.size() > 1 && lines.back().tone != SummaryTone::bad &&
+         character_count(join(lines, ". ", &SummaryLine::text)) > kMaxLineWidth)
+    lines.pop_back();
+  return {{}, join(lines, ". ", &SummaryLine::text), lines.front().tone};
 }
 
-std::vector<ObjectiveVerdict> verdicts_on(const Teller& teller, const ServiceEstimates& service) {
-  const std::vector<ObjectiveEstimate>& all = teller.estimates.objectives;
+std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
+                                                 const ServiceEstimates& service) {
+  const std::vector<ObjectiveEstimate>& objectives = context.estimates.objectives;
   std::vector<ObjectiveVerdict> verdicts;
-  for (const ObjectiveEstimate& o : all) {
-    const bool has_own = o.of.empty() && std::ranges::any_of(all, [&](const auto& other) {
-                           return other.name == o.name && is_of_a_service(other);
-                         });
-    if (has_own || (is_of_a_service(o) && o.of != service.name)) continue;
-    const std::string objective = target_of(teller, o);
-    const SummaryLine line = line_of(teller, o);
+  for (const ObjectiveEstimate& o : objectives) {
+    const bool has_service_version =
+        o.subject.empty() && std::ranges::any_of(objectives, [&](const auto& other) {
+          return other.name == o.name && is_service_objective(other);
+        });
+    if (has_service_version || (is_service_objective(o) && o.subject != service.name)) continue;
+    const std::string objective = target_text(context, o);
+    const SummaryLine line = objective_line(context, o);
     verdicts.push_back({objective, line.text.substr(objective.size() + 2), line.tone});
   }
   std::ranges::stable_sort(verdicts, std::greater<>(), &ObjectiveVerdict::tone);
   return verdicts;
 }
 
-SummaryLines verdict_lines(const Teller& teller) {
-  const std::vector<ObjectiveEstimate>& objectives = teller.estimates.objectives;
-  const bool is_one = teller.services.size() == 1;
-  SummaryLines lines = is_one ? SummaryLines{} : by_whom(teller);
-  const Tone of_services = lines.empty() ? Tone::plain : lines.front().tone;
+SummaryLines verdict_lines(const SummaryContext& context) {
+  const std::vector<ObjectiveEstimate>& objectives = context.estimates.objectives;
+  const bool is_single_service = context.services.size() == 1;
+  SummaryLines lines = is_single_service ? SummaryLines{} : services_by_verdict(context);
+  const SummaryTone services_tone = lines.empty() ? SummaryTone::plain : lines.front().tone;
   std::vector<std::string> met;
   for (const ObjectiveEstimate& o : objectives) {
-    const bool has_own = o.of.empty() && std::ranges::any_of(objectives, [&](const auto& other) {
-                           return other.name == o.name && is_of_a_service(other);
-                         });
-    if (is_one ? has_own : is_of_a_service(o)) continue;
-    SummaryLine line = line_of(teller, o);
-    // Each service may meet it in most runs, and not all in the same ones.
-    if (has_own && (line.tone != Tone::bad || of_services == Tone::bad)) continue;
-    if (has_own) {
+    const bool has_service_version =
+        o.subject.empty() && std::ranges::any_of(objectives, [&](const auto& other) {
+          return other.name == o.name && is_service_objective(other);
+        });
+    if (is_single_service ? has_service_version : is_service_objective(o)) continue;
+    SummaryLine line = objective_line(context, o);
+    // Show the combined verdict only if it is missed although each service alone meets its own.
+    if (has_service_version && (line.tone != SummaryTone::bad || services_tone == SummaryTone::bad))
+      continue;
+    if (has_service_version) {
       line.text =
-          teller.say("All services in the same run, ", "모든 서비스 동시 기준, ") + line.text;
+          context.i18n("All services in the same run, ", "모든 서비스 동시 기준, ") + line.text;
     }
-    line.tone == Tone::good ? met.push_back(line.text) : lines.push_back(line);
+    line.tone == SummaryTone::good ? met.push_back(line.text) : lines.push_back(line);
   }
   std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
-  if (!met.empty()) lines.push_back({{}, joined(met, ". "), Tone::good});
+  if (!met.empty()) lines.push_back({{}, join(met, ". "), SummaryTone::good});
   if (lines.empty()) {
     lines.push_back(
         {{},
-         teller.say("None. To state one, add to the file: objectives: {{availability: 99.9 %}}",
-                    "없음. 예: objectives: {{availability: 99.9 %}}"),
-         Tone::plain,
+         context.i18n("None. To state one, add to the file: objectives: {{availability: 99.9 %}}",
+                      "없음. 예: objectives: {{availability: 99.9 %}}"),
+         SummaryTone::plain,
          true});
   }
-  for (SummaryLine& line : lines) line.label = teller.say("Objectives", "목표");
+  for (SummaryLine& line : lines) line.label = context.i18n("Objectives", "목표");
   return lines;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

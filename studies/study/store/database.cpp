@@ -23,33 +23,33 @@
 namespace nines::store {
 namespace {
 
-/// Whether a file lies where a write-ahead log does not work: it needs memory that all who read and
-/// write share (SQLite, "Write-Ahead Logging", "Overview").
-bool is_on_network(const std::string& path) {
-  struct statfs about {};
-  if (statfs(path.c_str(), &about) != 0) return false;
-  // statfs(2), and the sources of Lustre, BeeGFS and Spectrum Scale.
-  constexpr std::array<std::uint32_t, 9> kNetworks{
+/// True on a network file system, where WAL mode does not work because it needs memory shared by
+/// all connections (SQLite, "Write-Ahead Logging", "Overview").
+bool is_on_network_file_system(const std::string& path) {
+  struct statfs fs_info {};
+  if (statfs(path.c_str(), &fs_info) != 0) return false;
+  // Magic numbers from statfs(2), and from the sources of Lustre, BeeGFS and Spectrum Scale.
+  constexpr std::array<std::uint32_t, 9> kNetworkFileSystems{
       0x6969 /*NFS*/,        0x517B /*SMB*/,        0xFF534D42 /*CIFS*/,
       0xFE534D42 /*SMB2*/,   0x00C36400 /*Ceph*/,   0x5346414F /*AFS*/,
       0x0BD00BD0 /*Lustre*/, 0x19830326 /*BeeGFS*/, 0x47504653 /*GPFS*/};
-  return contains(kNetworks, static_cast<std::uint32_t>(about.f_type));
+  return contains(kNetworkFileSystems, static_cast<std::uint32_t>(fs_info.f_type));
 }
 
 [[noreturn]] void throw_last_error(sqlite3* database, const std::string& path) {
   const int code = sqlite3_errcode(database);
-  const bool is_disk = code == SQLITE_FULL || code == SQLITE_IOERR;
+  const bool is_disk_error = code == SQLITE_FULL || code == SQLITE_IOERR;
   const bool is_damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
-  throw StoreError(
-      fmt::format("{}: {}{}{}", path, is_damaged ? "is damaged: " : "", sqlite3_errmsg(database),
-                  is_disk ? "; what is stored is kept, and `nines study resume` goes on" : ""));
+  throw StoreError(fmt::format(
+      "{}: {}{}{}", path, is_damaged ? "is damaged: " : "", sqlite3_errmsg(database),
+      is_disk_error ? "; what is stored is kept, and `nines study resume` goes on" : ""));
 }
 
 }  // namespace
 
 Statement::Statement(sqlite3* database, const std::string& path, const std::string& sql)
     : database_(database), path_(path) {
-  check(sqlite3_prepare_v2(database, sql.c_str(), -1, &statement_, nullptr));
+  check_result(sqlite3_prepare_v2(database, sql.c_str(), -1, &statement_, nullptr));
 }
 
 Statement::~Statement() { sqlite3_finalize(statement_); }
@@ -58,18 +58,18 @@ bool Statement::step() {
   const int code = sqlite3_step(statement_);
   if (code == SQLITE_ROW) return true;
   reset();
-  if (code != SQLITE_DONE) check(code);
+  if (code != SQLITE_DONE) check_result(code);
   return false;
 }
 
-std::int64_t Statement::whole(int column) { return sqlite3_column_int64(statement_, column); }
+std::int64_t Statement::column_int(int column) { return sqlite3_column_int64(statement_, column); }
 
-double Statement::real(int column) {
+double Statement::column_double(int column) {
   return is_null(column) ? std::numeric_limits<double>::infinity()
                          : sqlite3_column_double(statement_, column);
 }
 
-std::string Statement::text(int column) {
+std::string Statement::column_text(int column) {
   const void* bytes = sqlite3_column_blob(statement_, column);
   const auto size = static_cast<std::size_t>(sqlite3_column_bytes(statement_, column));
   return bytes == nullptr ? std::string() : std::string(static_cast<const char*>(bytes), size);
@@ -79,66 +79,67 @@ bool Statement::is_null(int column) {
   return sqlite3_column_type(statement_, column) == SQLITE_NULL;
 }
 
-void Statement::bind_whole(int at, std::int64_t value) {
-  check(sqlite3_bind_int64(statement_, at, value));
+void Statement::bind_int64(int position, std::int64_t value) {
+  check_result(sqlite3_bind_int64(statement_, position, value));
 }
 
-void Statement::bind(int at, std::string_view text) {
-  check(
-      sqlite3_bind_text64(statement_, at, text.data(), text.size(), SQLITE_TRANSIENT, SQLITE_UTF8));
+void Statement::bind(int position, std::string_view text) {
+  check_result(sqlite3_bind_text64(statement_, position, text.data(), text.size(), SQLITE_TRANSIENT,
+                                   SQLITE_UTF8));
 }
 
-void Statement::bind(int at, Blob blob) {
-  check(sqlite3_bind_blob64(statement_, at, blob.bytes.data(), blob.bytes.size(), SQLITE_STATIC));
+void Statement::bind(int position, Blob blob) {
+  check_result(sqlite3_bind_blob64(statement_, position, blob.bytes.data(), blob.bytes.size(),
+                                   SQLITE_STATIC));
 }
 
-void Statement::bind(int at, double value) {
-  check(std::isfinite(value) ? sqlite3_bind_double(statement_, at, value)
-                             : sqlite3_bind_null(statement_, at));
+void Statement::bind(int position, double value) {
+  check_result(std::isfinite(value) ? sqlite3_bind_double(statement_, position, value)
+                                    : sqlite3_bind_null(statement_, position));
 }
 
 void Statement::reset() { sqlite3_reset(statement_); }
 
-void Statement::check(int code) {
+void Statement::check_result(int code) {
   if (code != SQLITE_OK) throw_last_error(database_, path_);
 }
 
 WriterLock::WriterLock(const std::string& store_path) : path_(store_path + ".lock") {
   for (;;) {
-    file_ = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-    if (file_ < 0) {
+    fd_ = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
+    if (fd_ < 0) {
       throw StoreError(fmt::format("{}: cannot be made: {}", path_, std::strerror(errno)));
     }
-    if (flock(file_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
-      ::close(file_);
+    if (flock(fd_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+      ::close(fd_);
       throw StoreError(fmt::format("{}: another process is writing to it", store_path));
     }
     // The previous holder may have removed the file between our open and our flock.
-    struct stat ours {};
-    struct stat there {};
-    if (fstat(file_, &ours) == 0 && stat(path_.c_str(), &there) == 0 &&
-        ours.st_ino == there.st_ino) {
+    struct stat opened {};
+    struct stat on_disk {};
+    if (fstat(fd_, &opened) == 0 && stat(path_.c_str(), &on_disk) == 0 &&
+        opened.st_ino == on_disk.st_ino) {
       return;
     }
-    ::close(file_);
+    ::close(fd_);
   }
 }
 
 WriterLock::~WriterLock() {
   ::unlink(path_.c_str());
-  ::close(file_);
+  ::close(fd_);
 }
 
-Database::Database(std::string path, Mode mode) : path_(std::move(path)), mode_(mode) {
+Database::Database(std::string path, OpenMode mode) : path_(std::move(path)), mode_(mode) {
   try {
-    if (mode != Mode::create) check_integrity();
-    if (mode == Mode::read) {
+    if (mode != OpenMode::create) check_integrity();
+    if (mode == OpenMode::read) {
       // Opened for writing too, so that the last reader removes -wal and -shm (SQLite,
       // "Write-Ahead Logging", section 4).
-      connect_to_read(SQLITE_OPEN_READWRITE);
-      run("PRAGMA query_only = ON");
+      connect_for_reading(SQLITE_OPEN_READWRITE);
+      execute("PRAGMA query_only = ON");
     } else {
-      connect(SQLITE_OPEN_READWRITE | (mode == Mode::create ? SQLITE_OPEN_CREATE : 0));
+      connect(SQLITE_OPEN_READWRITE | (mode == OpenMode::create ? SQLITE_OPEN_CREATE : 0));
     }
   } catch (...) {
     close();
@@ -147,9 +148,9 @@ Database::Database(std::string path, Mode mode) : path_(std::move(path)), mode_(
 }
 
 Database::~Database() {
-  // Without a write-ahead log a store is one file, and can be read in a read-only folder. SQLite
-  // keeps the log while other processes read.
-  if (mode_ == Mode::write) {
+  // Leave WAL mode, so that the store is a single file that can be read in a read-only folder.
+  // SQLite stays in WAL mode while other processes are reading.
+  if (mode_ == OpenMode::write) {
     sqlite3_exec(connection_, "PRAGMA journal_mode = DELETE", nullptr, nullptr, nullptr);
   }
   close();
@@ -157,23 +158,23 @@ Database::~Database() {
 
 void Database::close() { sqlite3_close_v2(std::exchange(connection_, nullptr)); }
 
-void Database::run(const std::string& sql) const {
+void Database::execute(const std::string& sql) const {
   if (sqlite3_exec(connection_, sql.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK) {
     throw_last_error(connection_, path_);
   }
 }
 
-std::int64_t Database::whole(const std::string& query) const {
-  Statement get = prepare(query);
-  return get.step() ? get.whole(0) : 0;
+std::int64_t Database::query_int(const std::string& query) const {
+  Statement statement = prepare(query);
+  return statement.step() ? statement.column_int(0) : 0;
 }
 
-void Database::transact(const std::function<void()>& work) const {
+void Database::in_transaction(const std::function<void()>& work) const {
   if (sqlite3_get_autocommit(connection_) == 0) return work();
-  run("BEGIN IMMEDIATE");
+  execute("BEGIN IMMEDIATE");
   try {
     work();
-    run("COMMIT");
+    execute("COMMIT");
   } catch (...) {
     sqlite3_exec(connection_, "ROLLBACK", nullptr, nullptr, nullptr);
     throw;
@@ -181,14 +182,14 @@ void Database::transact(const std::function<void()>& work) const {
 }
 
 void Database::choose_journal_mode() const {
-  // A commit survives the death of the process. A power cut may take the last commits, and `resume`
-  // simulates those blocks again. NORMAL is safe from corruption only with a write-ahead log, which
-  // not every file system allows (SQLite, "PRAGMA synchronous").
-  bool has_log = false;
-  Statement mode =
-      prepare(is_on_network(path_) ? "PRAGMA journal_mode = DELETE" : "PRAGMA journal_mode = WAL");
-  while (mode.step()) has_log = mode.text(0) == "wal";
-  run(has_log ? "PRAGMA synchronous = NORMAL" : "PRAGMA synchronous = FULL");
+  // A commit survives a process crash. A power cut may lose the last commits, and `resume` then
+  // simulates those blocks again. NORMAL is safe from corruption only in WAL mode, which not every
+  // file system allows (SQLite, "PRAGMA synchronous").
+  bool uses_wal = false;
+  Statement mode = prepare(is_on_network_file_system(path_) ? "PRAGMA journal_mode = DELETE"
+                                                            : "PRAGMA journal_mode = WAL");
+  while (mode.step()) uses_wal = mode.column_text(0) == "wal";
+  execute(uses_wal ? "PRAGMA synchronous = NORMAL" : "PRAGMA synchronous = FULL");
 }
 
 void Database::connect(int flags, const std::string& uri_query) {
@@ -196,8 +197,10 @@ void Database::connect(int flags, const std::string& uri_query) {
   if (!uri_query.empty()) {
     name = "file:";
     for (const char c : path_) {
-      const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '/' || c == '.';
-      name += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+      const bool is_unreserved =
+          std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '/' || c == '.';
+      name +=
+          is_unreserved ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
     }
     name += uri_query;
     flags |= SQLITE_OPEN_URI;
@@ -209,14 +212,15 @@ void Database::connect(int flags, const std::string& uri_query) {
   sqlite3_busy_timeout(connection_, 10'000);
 }
 
-/// In a read-only folder the file is opened as immutable, which is safe only without a journal.
-void Database::connect_to_read(int flags) {
+/// Connects and, in a read-only folder, reopens as immutable, which is safe only with no journal.
+void Database::connect_for_reading(int flags) {
   connect(flags);
   const int code =
       sqlite3_exec(connection_, "SELECT count(*) FROM study", nullptr, nullptr, nullptr);
-  if (code != SQLITE_READONLY && code != SQLITE_CANTOPEN) return;  // later queries report others
+  // later queries report other errors
+  if (code != SQLITE_READONLY && code != SQLITE_CANTOPEN) return;
   for (const char* suffix : {"-wal", "-journal"}) {
-    if (!has_beside(suffix)) continue;
+    if (!has_journal_file(suffix)) continue;
     throw StoreError(
         fmt::format("{}: was not closed, and its folder cannot be written\nhint: copy it with "
                     "its {} file to a folder of yours",
@@ -226,19 +230,19 @@ void Database::connect_to_read(int flags) {
   connect(SQLITE_OPEN_READONLY, "?immutable=1");
 }
 
-/// Uses a read-only connection, unless a commit was cut off: only a writer can roll that back
-/// (SQLite, "Atomic Commit", section 4).
+/// Runs `quick_check` on a read-only connection, unless there is a hot journal, which only a writer
+/// can roll back (SQLite, "Atomic Commit", section 4).
 void Database::check_integrity() {
-  connect_to_read(has_beside("-journal") ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY);
+  connect_for_reading(has_journal_file("-journal") ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY);
   {
     Statement check = prepare("PRAGMA quick_check(1)");
-    const std::string result = check.step() ? check.text(0) : "nothing";
+    const std::string result = check.step() ? check.column_text(0) : "nothing";
     if (result != "ok") throw StoreError(fmt::format("{}: is damaged: {}", path_, result));
   }
   close();
 }
 
-bool Database::has_beside(const char* suffix) const {
+bool Database::has_journal_file(const char* suffix) const {
   struct stat journal {};
   return stat((path_ + suffix).c_str(), &journal) == 0 && journal.st_size > 0;
 }

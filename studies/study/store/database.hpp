@@ -1,4 +1,4 @@
-// The SQLite file under a store: connection, statements, transactions and the writer's lock.
+// A thin wrapper of SQLite: connection, prepared statements, transactions and the writer's lock.
 #pragma once
 
 #include <concepts>
@@ -26,38 +26,38 @@ class Statement {
 
   /// Binds the parameters, in order. A Blob is not copied and must outlive `step`.
   template <class... Values>
-  Statement& with(const Values&... values) {
+  Statement& bind_all(const Values&... values) {
     reset();
-    int at = 0;
-    (bind(++at, values), ...);
+    int position = 0;
+    (bind(++position, values), ...);
     return *this;
   }
-  /// Returns true while there is a row.
+  /// Executes the statement up to its next row. Returns false, and resets it, if there is none.
   bool step();
-  std::int64_t whole(int column);
-  double real(int column);  ///< infinity for null
-  std::string text(int column);
+  std::int64_t column_int(int column);
+  double column_double(int column);  ///< returns infinity for NULL
+  std::string column_text(int column);
   bool is_null(int column);
 
  private:
-  template <std::integral Whole>
-  void bind(int at, Whole value) {
-    bind_whole(at, static_cast<std::int64_t>(value));
+  template <std::integral Integer>
+  void bind(int position, Integer value) {
+    bind_int64(position, static_cast<std::int64_t>(value));
   }
-  void bind_whole(int at, std::int64_t value);
-  void bind(int at, std::string_view text);  ///< null for a view without data
-  void bind(int at, Blob blob);
-  void bind(int at, double value);  ///< null for infinity, which few tools would read
+  void bind_int64(int position, std::int64_t value);
+  void bind(int position, std::string_view text);  ///< binds NULL if `text.data()` is null
+  void bind(int position, Blob blob);
+  void bind(int position, double value);  ///< binds NULL for infinity, which few tools can read
   void reset();
-  void check(int code);
+  void check_result(int code);
 
   sqlite3* database_;
   const std::string& path_;
   sqlite3_stmt* statement_ = nullptr;
 };
 
-/// Excludes other writers of a store; readers are not affected. The lock is on a file beside the
-/// store, because over NFS flock(2) and SQLite's own locks would exclude each other.
+/// Excludes other writers of a store; readers are not affected. The lock is on a separate file,
+/// because over NFS flock(2) and SQLite's own locks would exclude each other.
 class WriterLock {
  public:
   /// Throws StoreError if another process has the lock.
@@ -68,38 +68,38 @@ class WriterLock {
 
  private:
   std::string path_;
-  int file_ = -1;
+  int fd_ = -1;
 };
 
-/// A connection. All errors are thrown as StoreError.
+/// A connection to an SQLite file. All errors are thrown as `StoreError`.
 class Database {
  public:
-  enum class Mode : unsigned char { read, write, create };
-  /// For reading and writing, a damaged file is refused and left unchanged.
-  Database(std::string path, Mode mode);
+  enum class OpenMode : unsigned char { read, write, create };
+  /// Opens or creates the file. Throws if an existing file is corrupt, and leaves it unchanged.
+  Database(std::string path, OpenMode mode);
   ~Database();
   Database(const Database&) = delete;
   Database& operator=(const Database&) = delete;
 
   const std::string& path() const { return path_; }
   Statement prepare(const std::string& sql) const { return {connection_, path_, sql}; }
-  void run(const std::string& sql) const;
+  void execute(const std::string& sql) const;
   /// Returns the first column of the first row, or 0 if there is no row.
-  std::int64_t whole(const std::string& query) const;
-  /// Runs `work` atomically. Calls may be nested.
-  void transact(const std::function<void()>& work) const;
+  std::int64_t query_int(const std::string& query) const;
+  /// Runs `work` in a transaction. A nested call joins the enclosing transaction.
+  void in_transaction(const std::function<void()>& work) const;
   /// Chooses the fastest journal mode that is safe on this file system.
   void choose_journal_mode() const;
 
  private:
   void connect(int flags, const std::string& uri_query = {});
-  void connect_to_read(int flags);
+  void connect_for_reading(int flags);
   void check_integrity();
   void close();
-  bool has_beside(const char* suffix) const;
+  bool has_journal_file(const char* suffix) const;
 
   std::string path_;
-  Mode mode_;
+  OpenMode mode_;
   sqlite3* connection_ = nullptr;
 };
 

@@ -12,9 +12,9 @@
 namespace nines::store {
 namespace {
 
-constexpr int kApplicationId = 0x6E696E65;  // "nine"
+constexpr int kApplicationId = 0x6E696E65;  // "nine" in ASCII
 
-// For the bytes of a block, see models/measures/summary_bytes.hpp.
+// For the encoding of `block.summary`, see models/measures/summary_bytes.hpp.
 constexpr const char* kTablesOfLayout3 = R"(
 CREATE TABLE study(key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE file(              -- that the topology and its designs name
@@ -68,7 +68,7 @@ CREATE VIEW progress AS
   FROM design;
 )";
 
-// Each archived table has the columns of its namesake, after the number of the archive.
+// Each `archived_` table has an archive number, followed by the columns of the original table.
 constexpr const char* kAddedInLayout4 = R"(
 ALTER TABLE design ADD COLUMN simulator TEXT;
 ALTER TABLE design ADD COLUMN build TEXT;
@@ -97,21 +97,21 @@ CREATE TABLE archived_estimate(
 )";
 
 void check_layout(const std::string& path, std::int64_t layout) {
-  if (layout >= kOldestLayout && layout <= kLayout) return;
+  if (layout >= kOldestLayout && layout <= kCurrentLayout) return;
   throw StoreError(fmt::format("{}: is a store of layout {}; this nines knows {} to {}", path,
-                               layout, kOldestLayout, kLayout));
+                               layout, kOldestLayout, kCurrentLayout));
 }
 
-/// The header of the file may lag behind the write-ahead log, so SQLite is asked.
-std::int64_t layout_of(const Database& database) {
-  const std::int64_t layout = database.whole("PRAGMA user_version");
+/// Returns the layout from `PRAGMA user_version`, since the file header may lag behind the WAL.
+std::int64_t read_layout(const Database& database) {
+  const std::int64_t layout = database.query_int("PRAGMA user_version");
   check_layout(database.path(), layout);
   return layout;
 }
 
 /// Returns SQL for the columns `simulator` and `build` of a design in layout 2 or 3. Three releases
-/// wrote these layouts as version 0.1.0; the layout and the key 'precise' tell them apart.
-std::pair<std::string, std::string> older_simulator(std::int64_t layout) {
+/// wrote these layouts as version 0.1.0; the layout and the key 'precise' distinguish them.
+std::pair<std::string, std::string> legacy_simulator_sql(std::int64_t layout) {
   const auto if_simulated = [](const std::string& value) {
     return fmt::format(
         "CASE WHEN EXISTS(SELECT 1 FROM block WHERE block.id BETWEEN design.id << 32 AND "
@@ -125,50 +125,50 @@ std::pair<std::string, std::string> older_simulator(std::int64_t layout) {
 
 }  // namespace
 
-void check_header(const std::string& path) {
+void check_file_header(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) throw StoreError(fmt::format("{}: {}", path, std::strerror(errno)));
   std::array<char, 100> header{};
-  const bool sqlite = file.read(header.data(), header.size()) && is_database(path);
-  if (!sqlite) throw StoreError(fmt::format("{}: is no store of nines, nor any database", path));
-  const auto big_endian = [&](std::size_t at) {
+  const bool is_sqlite = file.read(header.data(), header.size()) && is_sqlite_file(path);
+  if (!is_sqlite) throw StoreError(fmt::format("{}: is no store of nines, nor any database", path));
+  const auto read_big_endian = [&](std::size_t offset) {
     std::uint32_t value = 0;
     for (std::size_t i = 0; i < 4; ++i) {
-      value = value << 8U | static_cast<unsigned char>(header[at + i]);
+      value = value << 8U | static_cast<unsigned char>(header[offset + i]);
     }
     return value;
   };
-  if (big_endian(68) != kApplicationId) {
+  if (read_big_endian(68) != kApplicationId) {
     throw StoreError(fmt::format("{}: is a database, but no store of nines", path));
   }
-  check_layout(path, big_endian(60));
+  check_layout(path, read_big_endian(60));
 }
 
 void create_tables(const Database& database) {
-  database.run(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {};", kApplicationId,
-                           kLayout));
-  database.run(kTablesOfLayout3);
-  database.run(kAddedInLayout4);
+  database.execute(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {};",
+                               kApplicationId, kCurrentLayout));
+  database.execute(kTablesOfLayout3);
+  database.execute(kAddedInLayout4);
 }
 
-void migrate(const Database& database) {
-  const std::int64_t layout = layout_of(database);
-  if (layout == kLayout) return;
-  const auto older = older_simulator(layout);
-  database.transact([&] {
-    database.run(kAddedInLayout4);
-    database.run(
-        fmt::format("UPDATE design SET simulator = {}, build = {}", older.first, older.second));
-    database.run(fmt::format("PRAGMA user_version = {}", kLayout));
+void migrate_layout(const Database& database) {
+  const std::int64_t layout = read_layout(database);
+  if (layout == kCurrentLayout) return;
+  const auto legacy_columns = legacy_simulator_sql(layout);
+  database.in_transaction([&] {
+    database.execute(kAddedInLayout4);
+    database.execute(fmt::format("UPDATE design SET simulator = {}, build = {}",
+                                 legacy_columns.first, legacy_columns.second));
+    database.execute(fmt::format("PRAGMA user_version = {}", kCurrentLayout));
   });
-  // Older releases read the layout from the header of the file, not from the log.
-  database.run("PRAGMA wal_checkpoint(FULL)");
+  // Checkpoint, because older releases read the layout from the file header, not from the WAL.
+  database.execute("PRAGMA wal_checkpoint(FULL)");
 }
 
-std::string design_table(const Database& database) {
-  const std::int64_t layout = layout_of(database);
-  if (layout == kLayout) return "design";
-  const auto [simulator, build] = older_simulator(layout);
+std::string design_table_sql(const Database& database) {
+  const std::int64_t layout = read_layout(database);
+  if (layout == kCurrentLayout) return "design";
+  const auto [simulator, build] = legacy_simulator_sql(layout);
   return fmt::format("(SELECT *, {} AS simulator, {} AS build FROM design)", simulator, build);
 }
 

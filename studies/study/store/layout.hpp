@@ -1,4 +1,4 @@
-// The tables of a store, and the migration of older layouts. See docs/reference/store.md.
+// The layout (SQL schema version) of a store, and its migration. See docs/reference/store.md.
 #pragma once
 
 #include <string>
@@ -7,22 +7,22 @@
 
 namespace nines::store {
 
-/// Layout 2 and 3 have the same tables and differ in the bytes of their blocks. Layout 4 adds the
-/// simulator of each design, and archives.
-inline constexpr int kLayout = 4;
+/// Layouts 2 and 3 have the same tables, but encode blocks differently. Layout 4 adds archives, and
+/// records the simulator version of each design.
+inline constexpr int kCurrentLayout = 4;
 inline constexpr int kOldestLayout = 2;
 
 /// Throws StoreError unless the file is a store of a known layout. Reads the header without SQLite,
 /// which might write to the file.
-void check_header(const std::string& path);
+void check_file_header(const std::string& path);
 
 /// Creates the tables of the current layout in an empty database.
 void create_tables(const Database& database);
 
-/// Brings a store to the current layout, in one transaction. Does nothing if it has that layout.
-void migrate(const Database& database);
+/// Upgrades a store to the current layout in one transaction. Does nothing if it is current.
+void migrate_layout(const Database& database);
 
 /// Returns a table or subquery with the columns that `design` has in the current layout.
-std::string design_table(const Database& database);
+std::string design_table_sql(const Database& database);
 
 }  // namespace nines::store

@@ -25,129 +25,132 @@ using store::Statement;
 
 constexpr std::uint32_t kLastBlock = 0xFFFFFFFFU;
 constexpr const char* kDesignColumns = "id, label, stopped_by, simulator, build";
-constexpr std::string_view kSimulatorSeparator = ", ";
+constexpr std::string_view kReleaseSeparator = ", ";
 
 std::int64_t block_id(std::uint32_t design, std::uint32_t block) {
   return (static_cast<std::int64_t>(design) + 1) << 32U | block;
 }
 
 /// Reads a row with the columns id, runs and summary.
-StoredBlock block_in(Statement& row) {
-  const std::int64_t id = row.whole(0);
+StoredBlock read_block_row(Statement& row) {
+  const std::int64_t id = row.column_int(0);
   return {static_cast<std::uint32_t>((id >> 32) - 1),
           static_cast<std::uint32_t>(id),
-          static_cast<std::uint32_t>(row.whole(1)),
-          row.text(2),
+          static_cast<std::uint32_t>(row.column_int(1)),
+          row.column_text(2),
           {}};
 }
 
 /// Reads a row with kDesignColumns.
-StoredDesign design_in(Statement& row) {
-  return {static_cast<std::uint32_t>(row.whole(0) - 1), row.text(1),
-          row.is_null(2) ? std::nullopt : std::optional(row.text(2)), row.text(3), row.text(4)};
+StoredDesign read_design_row(Statement& row) {
+  return {static_cast<std::uint32_t>(row.column_int(0) - 1), row.column_text(1),
+          row.is_null(2) ? std::nullopt : std::optional(row.column_text(2)), row.column_text(3),
+          row.column_text(4)};
 }
 
-std::string_view or_null(const std::string& text) {
+std::string_view null_if_empty(const std::string& text) {
   return text.empty() ? std::string_view() : text;
 }
 
-/// Appends to a list of simulators those of another list that it lacks.
-void add_simulators(std::string& list, std::string_view more) {
-  while (!more.empty()) {
-    const std::size_t end = std::min(more.find(kSimulatorSeparator), more.size());
+/// Appends to the comma-separated `list` each release in `additions` that it does not contain.
+void merge_release_lists(std::string& list, std::string_view additions) {
+  while (!additions.empty()) {
+    const std::size_t end = std::min(additions.find(kReleaseSeparator), additions.size());
     const auto delimited = [](std::string_view text) {
-      return fmt::format("{0}{1}{0}", kSimulatorSeparator, text);
+      return fmt::format("{0}{1}{0}", kReleaseSeparator, text);
     };
-    if (delimited(list).find(delimited(more.substr(0, end))) == std::string::npos) {
-      list.append(list.empty() ? "" : kSimulatorSeparator).append(more.substr(0, end));
+    if (delimited(list).find(delimited(additions.substr(0, end))) == std::string::npos) {
+      list.append(list.empty() ? "" : kReleaseSeparator).append(additions.substr(0, end));
     }
-    more.remove_prefix(std::min(end + kSimulatorSeparator.size(), more.size()));
+    additions.remove_prefix(std::min(end + kReleaseSeparator.size(), additions.size()));
   }
 }
 
-void refuse_if_taken(const std::string& path) {
+void throw_if_exists(const std::string& path) {
   if (::access(path.c_str(), F_OK) == 0) throw StoreError(fmt::format("{}: exists already", path));
 }
 
 }  // namespace
 
-std::string this_machine() {
+std::string describe_this_machine() {
   utsname name{};
   if (uname(&name) != 0) return "unknown";
   return fmt::format("{} {} {}", name.nodename, name.sysname, name.machine);
 }
 
-bool is_database(const std::string& path) {
+bool is_sqlite_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
-  std::array<char, 16> begin{};
-  file.read(begin.data(), begin.size());
-  return file.gcount() == 16 && std::memcmp(begin.data(), "SQLite format 3", 16) == 0;
+  std::array<char, 16> header{};
+  file.read(header.data(), header.size());
+  return file.gcount() == 16 && std::memcmp(header.data(), "SQLite format 3", 16) == 0;
 }
 
-struct Store::File {
-  File(std::shared_ptr<store::WriterLock> held, const std::string& path, Database::Mode mode)
-      : lock(std::move(held)), database(path, mode) {}
+struct Store::SharedFile {
+  SharedFile(std::shared_ptr<store::WriterLock> writer_lock, const std::string& path,
+             Database::OpenMode mode)
+      : lock(std::move(writer_lock)), database(path, mode) {}
 
   std::shared_ptr<store::WriterLock> lock;  ///< null for a reader; outlives the connection
   Database database;
-  std::string design_table = "design";  ///< a subquery when an older layout is read
+  std::string design_table_sql = "design";  ///< a subquery when reading an older layout
 };
 
-Store::Store(std::shared_ptr<File> file, std::uint32_t archive)
+Store::Store(std::shared_ptr<SharedFile> file, std::uint32_t archive)
     : file_(std::move(file)), archive_(archive) {}
 
-Store Store::create(const std::string& path, const LoadedStudy& study, const Shard& shard,
+Store Store::create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                     const std::function<void(Store&)>& fill) {
-  refuse_if_taken(path);
+  throw_if_exists(path);
   const std::filesystem::path folder = std::filesystem::absolute(path).parent_path();
   if (::access(folder.c_str(), W_OK | X_OK) != 0) {
     throw StoreError(fmt::format("{}: cannot be made: {}", path, std::strerror(errno)));
   }
   const auto lock = std::make_shared<store::WriterLock>(path);
-  // The lock makes this name ours, so a file that has it was left by a process that was killed.
-  const std::string unfinished = path + ".creating";
-  const auto remove_unfinished = [&] {
-    ::unlink(unfinished.c_str());
-    store::remove_journals(unfinished);
+  // The lock reserves this name, so an existing file was left behind by a killed process.
+  const std::string temporary_path = path + ".creating";
+  const auto remove_temporary = [&] {
+    ::unlink(temporary_path.c_str());
+    store::remove_journals(temporary_path);
   };
-  remove_unfinished();
+  remove_temporary();
   try {
     {
-      Store store(std::make_shared<File>(lock, unfinished, Database::Mode::create), 0);
-      store.transact([&] {
+      Store store(std::make_shared<SharedFile>(lock, temporary_path, Database::OpenMode::create),
+                  0);
+      store.in_transaction([&] {
         store::create_tables(store.file_->database);
-        store.set("version", version());
-        store.set("machine", this_machine());
+        store.set_setting("version", version());
+        store.set_setting("machine", describe_this_machine());
         store.set_study(study, shard);
         if (fill) fill(store);
       });
     }
-    refuse_if_taken(path);
+    throw_if_exists(path);
     // SQLite would replay the journal of a deleted store of this name into the new one.
     store::remove_journals(path);
     // Not link(2), which FAT, exFAT and some shared folders do not support.
-    if (std::rename(unfinished.c_str(), path.c_str()) != 0) {
+    if (std::rename(temporary_path.c_str(), path.c_str()) != 0) {
       throw StoreError(fmt::format("{}: {}", path, std::strerror(errno)));
     }
   } catch (...) {
-    remove_unfinished();
+    remove_temporary();
     throw;
   }
-  auto file = std::make_shared<File>(lock, path, Database::Mode::write);
+  auto file = std::make_shared<SharedFile>(lock, path, Database::OpenMode::write);
   file->database.choose_journal_mode();
   return {std::move(file), 0};
 }
 
 Store Store::open(const std::string& path, Access access) {
-  store::check_header(path);
+  store::check_file_header(path);
   if (access == Access::read) {
-    auto file = std::make_shared<File>(nullptr, path, Database::Mode::read);
-    file->design_table = store::design_table(file->database);
+    auto file = std::make_shared<SharedFile>(nullptr, path, Database::OpenMode::read);
+    file->design_table_sql = store::design_table_sql(file->database);
     return {std::move(file), 0};
   }
-  auto file = std::make_shared<File>(std::make_shared<store::WriterLock>(path), path,
-                                     Database::Mode::write);
-  store::migrate(file->database);
+  auto file = std::make_shared<SharedFile>(std::make_shared<store::WriterLock>(path), path,
+                                           Database::OpenMode::write);
+  store::migrate_layout(file->database);
   file->database.choose_journal_mode();
   return {std::move(file), 0};
 }
@@ -156,23 +159,25 @@ const std::string& Store::path() const { return file_->database.path(); }
 
 bool Store::is_writable() const { return file_->lock != nullptr; }
 
-void Store::transact(const std::function<void()>& work) { file_->database.transact(work); }
+void Store::in_transaction(const std::function<void()>& work) {
+  file_->database.in_transaction(work);
+}
 
-// ---- SQL that serves the current study and archives alike --------------------------------------
+// ---- SQL for either the current study or an archive
 
-/// Returns what to SELECT from.
-std::string Store::table(const std::string& name) const {
-  if (archive_ == 0) return name == "design" ? file_->design_table : name;
+/// Returns the table or subquery to put after `SELECT ... FROM`.
+std::string Store::table_sql(const std::string& name) const {
+  if (archive_ == 0) return name == "design" ? file_->design_table_sql : name;
   return fmt::format("(SELECT * FROM archived_{} WHERE archive = {})", name, archive_);
 }
 
-std::string Store::insert(const char* verb, const char* name, const char* values) const {
+std::string Store::insert_sql(const char* verb, const char* name, const char* values) const {
   if (archive_ == 0) return fmt::format("{} INTO {} VALUES({})", verb, name, values);
   return fmt::format("{} INTO archived_{} VALUES({}, {})", verb, name, archive_, values);
 }
 
-/// Returns what to DELETE from.
-std::string Store::rows(const char* name, const char* condition) const {
+/// Returns the table and WHERE clause to put after `DELETE FROM`.
+std::string Store::delete_target_sql(const char* name, const char* condition) const {
   if (archive_ == 0) return fmt::format("{} WHERE {}", name, condition);
   return fmt::format("archived_{} WHERE archive = {} AND {}", name, archive_, condition);
 }
@@ -180,8 +185,9 @@ std::string Store::rows(const char* name, const char* condition) const {
 // ---- The study ---------------------------------------------------------------------------------
 
 std::optional<std::string> Store::find_setting(const char* key) const {
-  Statement get = file_->database.prepare("SELECT value FROM " + table("study") + " WHERE key = ?");
-  return get.with(key).step() ? std::optional(get.text(0)) : std::nullopt;
+  Statement query =
+      file_->database.prepare("SELECT value FROM " + table_sql("study") + " WHERE key = ?");
+  return query.bind_all(key).step() ? std::optional(query.column_text(0)) : std::nullopt;
 }
 
 std::string Store::setting(const char* key) const {
@@ -189,28 +195,29 @@ std::string Store::setting(const char* key) const {
   throw StoreError(fmt::format("{}: has no '{}'; it is damaged", path(), key));
 }
 
-void Store::set(const std::string& key, const std::string& value) {
-  file_->database.prepare(insert("REPLACE", "study", "?, ?")).with(key, value).step();
+void Store::set_setting(const std::string& key, const std::string& value) {
+  file_->database.prepare(insert_sql("REPLACE", "study", "?, ?")).bind_all(key, value).step();
 }
 
-/// The current study and all archives share the files, because they share the topology.
-void Store::add_files(const NamedFiles& files) {
-  Statement put = file_->database.prepare("INSERT OR IGNORE INTO file VALUES(?, ?)");
-  for (const auto& [name, content] : files.contents) put.with(name, Blob{*content}).step();
+/// Stores the data files, which the current study and all archives share, like the topology.
+void Store::add_files(const DataFiles& files) {
+  Statement insert = file_->database.prepare("INSERT OR IGNORE INTO file VALUES(?, ?)");
+  for (const auto& [name, content] : files.contents) insert.bind_all(name, Blob{*content}).step();
 }
 
 StudyTexts Store::texts() const {
   StudyTexts texts;
-  for (const auto& [key, text] : kStudyTexts) texts.*text = setting(key);
-  texts.ends_in_doubt = !find_setting("precise");
-  texts.plain = !find_setting("copies");
+  for (const auto& [key, text] : kStudyTextKeys) texts.*text = setting(key);
+  texts.uses_legacy_stopping = !find_setting("precise");
+  texts.plain_runs_only = !find_setting("copies");
   texts.warnings_widen_differences = find_setting("differences").has_value();
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
   Statement file = file_->database.prepare("SELECT name, content FROM file");
   while (file.step()) {
-    texts.files.contents[file.text(0)] = std::make_shared<const std::string>(file.text(1));
+    texts.files.contents[file.column_text(0)] =
+        std::make_shared<const std::string>(file.column_text(1));
   }
   return texts;
 }
@@ -218,255 +225,277 @@ StudyTexts Store::texts() const {
 std::string Store::machine() const { return setting("machine"); }
 std::string Store::input_hash() const { return setting("input_hash"); }
 
-Shard Store::shard() const {
-  Shard shard;
+StoreShard Store::shard() const {
+  StoreShard shard;
   const std::string text = setting("shard");
-  if (std::sscanf(text.c_str(), "%u/%u", &shard.i, &shard.of) != 2 || shard.i < 1 ||
-      shard.i > shard.of) {
+  if (std::sscanf(text.c_str(), "%u/%u", &shard.number, &shard.count) != 2 || shard.number < 1 ||
+      shard.number > shard.count) {
     throw StoreError(fmt::format("{}: is damaged: it is part \"{}\"", path(), text));
   }
   return shard;
 }
 
-void Store::set_study(const LoadedStudy& loaded, const Shard& shard) {
+void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
   const Database& database = file_->database;
   const Study& study = *loaded.study;
   const StudyTexts& texts = loaded.texts;
-  transact([&] {
-    database.run("DELETE FROM study WHERE key NOT IN ('version', 'machine'); DELETE FROM level");
-    set("title", study.title);
-    set("seed", fmt::format("{}", study.campaign.seed));
-    for (const auto& [key, text] : kStudyTexts) set(key, texts.*text);
-    set("input_hash", loaded.base->topology->input_hash);
-    set("shard", fmt::format("{}/{}", shard.i, shard.of));
-    if (!texts.ends_in_doubt) set("precise", "past doubt");
-    if (texts.warnings_widen_differences) set("differences", "widened by warnings");
-    if (texts.plan_seed ? !texts.plain : samples_rare_events(study.campaign.sampling)) {
-      set("copies", "where outages are rare");
+  in_transaction([&] {
+    database.execute(
+        "DELETE FROM study WHERE key NOT IN ('version', 'machine'); DELETE FROM level");
+    set_setting("title", study.title);
+    set_setting("seed", fmt::format("{}", study.campaign.seed));
+    for (const auto& [key, text] : kStudyTextKeys) set_setting(key, texts.*text);
+    set_setting("input_hash", loaded.base->topology->input_hash);
+    set_setting("shard", fmt::format("{}/{}", shard.number, shard.count));
+    if (!texts.uses_legacy_stopping) set_setting("precise", "past doubt");
+    if (texts.warnings_widen_differences) set_setting("differences", "widened by warnings");
+    if (texts.plan_seed ? !texts.plain_runs_only : samples_rare_events(study.campaign.sampling)) {
+      set_setting("copies", "where outages are rare");
     }
-    if (texts.plan_seed) set("plan", fmt::format("{}", *texts.plan_seed));
+    if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
     add_files(texts.files);
-    database.prepare("DELETE FROM design WHERE id > ?").with(study.designs.size()).step();
+    database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();
     Statement design = database.prepare(
         "INSERT INTO design(id, label) VALUES(?1, ?2) ON CONFLICT(id) DO UPDATE SET label = ?2");
     Statement level = database.prepare("INSERT INTO level VALUES(?, ?, ?)");
     for (std::size_t d = 0; d < study.designs.size(); ++d) {
-      design.with(d + 1, study.label(d)).step();
+      design.bind_all(d + 1, study.label(d)).step();
       for (std::size_t f = 0; f < study.factors.size(); ++f) {
         const Factor& factor = study.factors[f];
-        const auto& at = study.designs[d].levels[f];
-        level.with(d + 1, factor.name, at ? factor.levels[*at].label : std::string_view()).step();
+        const auto& level_index = study.designs[d].levels[f];
+        level
+            .bind_all(d + 1, factor.name,
+                      level_index ? factor.levels[*level_index].label : std::string_view())
+            .step();
       }
     }
   });
 }
 
-void Store::copy_study(const Store& from) {
+void Store::copy_study_settings(const Store& source) {
   std::vector<std::pair<std::string, std::string>> settings;
-  Statement get = from.file_->database.prepare("SELECT key, value FROM " + from.table("study"));
-  while (get.step()) settings.emplace_back(get.text(0), get.text(1));
-  transact([&] {
-    file_->database.run("DELETE FROM " + rows("study", "true"));
-    for (const auto& [key, value] : settings) set(key, value);
-    set("shard", "1/1");
-    add_files(from.texts().files);
+  Statement query =
+      source.file_->database.prepare("SELECT key, value FROM " + source.table_sql("study"));
+  while (query.step()) settings.emplace_back(query.column_text(0), query.column_text(1));
+  in_transaction([&] {
+    file_->database.execute("DELETE FROM " + delete_target_sql("study", "true"));
+    for (const auto& [key, value] : settings) set_setting(key, value);
+    set_setting("shard", "1/1");
+    add_files(source.texts().files);
   });
 }
 
 // ---- Designs and blocks ------------------------------------------------------------------------
 
 std::vector<StoredDesign> Store::designs() const {
-  Statement get = file_->database.prepare(
-      fmt::format("SELECT {} FROM {} ORDER BY id", kDesignColumns, table("design")));
-  std::vector<StoredDesign> all;
-  while (get.step()) all.push_back(design_in(get));
-  return all;
+  Statement query = file_->database.prepare(
+      fmt::format("SELECT {} FROM {} ORDER BY id", kDesignColumns, table_sql("design")));
+  std::vector<StoredDesign> results;
+  while (query.step()) results.push_back(read_design_row(query));
+  return results;
 }
 
-std::optional<StoredDesign> Store::design(std::uint32_t number) const {
-  Statement get = file_->database.prepare(
-      fmt::format("SELECT {} FROM {} WHERE id = ?", kDesignColumns, table("design")));
-  return get.with(number + 1).step() ? std::optional(design_in(get)) : std::nullopt;
+std::optional<StoredDesign> Store::find_design(std::uint32_t index) const {
+  Statement query = file_->database.prepare(
+      fmt::format("SELECT {} FROM {} WHERE id = ?", kDesignColumns, table_sql("design")));
+  return query.bind_all(index + 1).step() ? std::optional(read_design_row(query)) : std::nullopt;
 }
 
-void Store::save(const StoredDesign& design) {
-  file_->database.prepare(insert("REPLACE", "design", "?, ?, ?, ?, ?"))
-      .with(design.number + 1, design.label,
-            design.stopped_by ? std::string_view(*design.stopped_by) : std::string_view(),
-            or_null(design.simulator), or_null(design.build))
+void Store::save_design(const StoredDesign& design) {
+  file_->database.prepare(insert_sql("REPLACE", "design", "?, ?, ?, ?, ?"))
+      .bind_all(design.index + 1, design.label,
+                design.stop_reason ? std::string_view(*design.stop_reason) : std::string_view(),
+                null_if_empty(design.releases), null_if_empty(design.build))
       .step();
 }
 
-std::size_t Store::designs_done() const {
+std::size_t Store::count_finished_designs() const {
   return static_cast<std::size_t>(
-      file_->database.whole("SELECT count(stopped_by) FROM " + table("design")));
+      file_->database.query_int("SELECT count(stopped_by) FROM " + table_sql("design")));
 }
 
-void Store::add_law(std::uint32_t design, const std::string& content) {
-  file_->database.prepare(insert("INSERT OR IGNORE", "law", "?, ?"))
-      .with(design + 1, Blob{content})
+void Store::add_distributions(std::uint32_t design, const std::string& content) {
+  file_->database.prepare(insert_sql("INSERT OR IGNORE", "law", "?, ?"))
+      .bind_all(design + 1, Blob{content})
       .step();
 }
 
-void Store::add(const std::vector<StoredBlock>& blocks) {
-  Statement put = file_->database.prepare(insert("INSERT", "block", "?, ?, ?"));
-  transact([&] {
+void Store::add_blocks(const std::vector<StoredBlock>& blocks) {
+  Statement insert = file_->database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
+  in_transaction([&] {
     std::optional<StoredDesign> last;
     for (const StoredBlock& block : blocks) {
-      put.with(block_id(block.design, block.block), block.runs, Blob{block.summary}).step();
-      if (!block.laws.empty()) add_law(block.design, block.laws);
-      if (last && last->number == block.design) continue;
-      last = design(block.design).value();
-      const std::string before = last->simulator;
-      add_simulators(last->simulator, version_with_commit());
-      if (std::exchange(last->build, build_id()) != build_id() || last->simulator != before) {
-        save(*last);
+      insert.bind_all(block_id(block.design, block.index), block.runs, Blob{block.summary}).step();
+      if (!block.new_distributions.empty())
+        add_distributions(block.design, block.new_distributions);
+      if (last && last->index == block.design) continue;
+      last = find_design(block.design).value();
+      const std::string old_releases = last->releases;
+      merge_release_lists(last->releases, version_with_commit());
+      if (std::exchange(last->build, build_id()) != build_id() || last->releases != old_releases) {
+        save_design(*last);
       }
     }
   });
 }
 
-void Store::finish(std::uint32_t number, const std::string& stopped_by,
-                   const std::vector<Figure>& figures) {
-  Statement put = file_->database.prepare(insert("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
-  StoredDesign finished = design(number).value();
-  finished.stopped_by = stopped_by;
-  transact([&] {
-    for (const Figure& f : figures) {
+void Store::finish_design(std::uint32_t index, const std::string& stop_reason,
+                          const std::vector<NamedEstimate>& estimates) {
+  Statement insert = file_->database.prepare(insert_sql("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
+  StoredDesign finished = find_design(index).value();
+  finished.stop_reason = stop_reason;
+  in_transaction([&] {
+    for (const NamedEstimate& f : estimates) {
       const Estimate& e = f.estimate;
-      put.with(number + 1, f.subject, f.measure, e.value, e.low, e.high).step();
+      insert.bind_all(index + 1, f.subject, f.measure, e.value, e.low, e.high).step();
     }
-    save(finished);
+    save_design(finished);
   });
 }
 
-void Store::reopen(std::uint32_t number) {
-  StoredDesign reopened = design(number).value();
-  reopened.stopped_by.reset();
+void Store::reopen_design(std::uint32_t index) {
+  StoredDesign reopened = find_design(index).value();
+  reopened.stop_reason.reset();
   reopened.build = build_id();
-  transact([&] {
-    file_->database.prepare("DELETE FROM " + rows("estimate", "design = ?"))
-        .with(number + 1)
+  in_transaction([&] {
+    file_->database.prepare("DELETE FROM " + delete_target_sql("estimate", "design = ?"))
+        .bind_all(index + 1)
         .step();
-    save(reopened);
+    save_design(reopened);
   });
 }
 
-void Store::laws_of(std::uint32_t design,
-                    const std::function<void(const std::string&)>& each) const {
-  Statement get =
-      file_->database.prepare("SELECT content FROM " + table("law") + " WHERE design = ?");
-  get.with(design + 1);
-  while (get.step()) each(get.text(0));
+void Store::for_each_distribution(std::uint32_t design,
+                                  const std::function<void(const std::string&)>& callback) const {
+  Statement query =
+      file_->database.prepare("SELECT content FROM " + table_sql("law") + " WHERE design = ?");
+  query.bind_all(design + 1);
+  while (query.step()) callback(query.column_text(0));
 }
 
-void Store::blocks_of(std::uint32_t design,
-                      const std::function<void(const StoredBlock&)>& each) const {
-  Statement get = file_->database.prepare("SELECT id, runs, summary FROM " + table("block") +
-                                          " WHERE id BETWEEN ? AND ? ORDER BY id");
-  get.with(block_id(design, 0), block_id(design, kLastBlock));
-  while (get.step()) each(block_in(get));
+void Store::for_each_block(std::uint32_t design,
+                           const std::function<void(const StoredBlock&)>& callback) const {
+  Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
+                                            " WHERE id BETWEEN ? AND ? ORDER BY id");
+  query.bind_all(block_id(design, 0), block_id(design, kLastBlock));
+  while (query.step()) callback(read_block_row(query));
 }
 
 std::vector<BlockInfo> Store::list_blocks(std::uint32_t design) const {
-  Statement get = file_->database.prepare("SELECT id, runs, length(summary) FROM " +
-                                          table("block") + " WHERE id BETWEEN ? AND ? ORDER BY id");
-  get.with(block_id(design, 0), block_id(design, kLastBlock));
-  std::vector<BlockInfo> all;
-  while (get.step()) {
-    all.push_back({static_cast<std::uint32_t>(get.whole(0)),
-                   static_cast<std::uint32_t>(get.whole(1)),
-                   static_cast<std::size_t>(get.whole(2))});
+  Statement query =
+      file_->database.prepare("SELECT id, runs, length(summary) FROM " + table_sql("block") +
+                              " WHERE id BETWEEN ? AND ? ORDER BY id");
+  query.bind_all(block_id(design, 0), block_id(design, kLastBlock));
+  std::vector<BlockInfo> results;
+  while (query.step()) {
+    results.push_back({static_cast<std::uint32_t>(query.column_int(0)),
+                       static_cast<std::uint32_t>(query.column_int(1)),
+                       static_cast<std::size_t>(query.column_int(2))});
   }
-  return all;
+  return results;
 }
 
-std::optional<StoredBlock> Store::block(std::uint32_t design, std::uint32_t block) const {
-  Statement get =
-      file_->database.prepare("SELECT id, runs, summary FROM " + table("block") + " WHERE id = ?");
-  return get.with(block_id(design, block)).step() ? std::optional(block_in(get)) : std::nullopt;
+std::optional<StoredBlock> Store::find_block(std::uint32_t design, std::uint32_t block) const {
+  Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
+                                            " WHERE id = ?");
+  return query.bind_all(block_id(design, block)).step() ? std::optional(read_block_row(query))
+                                                        : std::nullopt;
 }
 
-std::size_t Store::plain_blocks() const {
+std::size_t Store::count_plain_blocks() const {
   return static_cast<std::size_t>(
-      file_->database.whole("SELECT count(*) FROM " + table("block") + " WHERE runs > 0"));
+      file_->database.query_int("SELECT count(*) FROM " + table_sql("block") + " WHERE runs > 0"));
 }
 
-void Store::copy_design(const Store& from, std::uint32_t number, std::uint32_t to,
+void Store::copy_design(const Store& source, std::uint32_t source_index, std::uint32_t target_index,
                         const BlockFilter& filter) {
   const Database& database = file_->database;
-  const StoredDesign source = from.design(number).value();
-  StoredDesign target = design(to).value_or(StoredDesign{to, source.label, {}, {}, {}});
-  if (source.stopped_by) target.stopped_by = source.stopped_by;
-  if (!source.build.empty()) target.build = source.build;
-  add_simulators(target.simulator, source.simulator);
-  transact([&] {
-    save(target);
-    Statement put = database.prepare(insert("INSERT", "block", "?, ?, ?"));
-    from.blocks_of(number, [&](const StoredBlock& copied) {
-      if (filter && !filter({copied.block, copied.runs, copied.summary.size()})) return;
-      const std::optional<StoredBlock> here = block(to, copied.block);
-      if (!here) {
-        put.with(block_id(to, copied.block), copied.runs, Blob{copied.summary}).step();
-      } else if (here->runs != copied.runs || here->summary != copied.summary) {
+  const StoredDesign source_design = source.find_design(source_index).value();
+  StoredDesign target_design =
+      find_design(target_index)
+          .value_or(StoredDesign{target_index, source_design.label, {}, {}, {}});
+  if (source_design.stop_reason) target_design.stop_reason = source_design.stop_reason;
+  if (!source_design.build.empty()) target_design.build = source_design.build;
+  merge_release_lists(target_design.releases, source_design.releases);
+  in_transaction([&] {
+    save_design(target_design);
+    Statement insert = database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
+    source.for_each_block(source_index, [&](const StoredBlock& copied) {
+      if (filter && !filter({copied.index, copied.runs, copied.summary.size()})) return;
+      const std::optional<StoredBlock> existing = find_block(target_index, copied.index);
+      if (!existing) {
+        insert.bind_all(block_id(target_index, copied.index), copied.runs, Blob{copied.summary})
+            .step();
+      } else if (existing->runs != copied.runs || existing->summary != copied.summary) {
         throw StoreError(fmt::format("{}: block {} of design {} differs from that of another part",
-                                     from.path(), copied.block, number + 1));
+                                     source.path(), copied.index, source_index + 1));
       }
     });
-    from.laws_of(number, [&](const std::string& content) { add_law(to, content); });
-    Statement get = from.file_->database.prepare("SELECT subject, measure, value, low, high FROM " +
-                                                 from.table("estimate") + " WHERE design = ?");
-    Statement estimate = database.prepare(insert("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
-    for (get.with(number + 1); get.step();) {
-      estimate.with(to + 1, get.text(0), get.text(1), get.real(2), get.real(3), get.real(4)).step();
+    source.for_each_distribution(source_index, [&](const std::string& content) {
+      add_distributions(target_index, content);
+    });
+    Statement query =
+        source.file_->database.prepare("SELECT subject, measure, value, low, high FROM " +
+                                       source.table_sql("estimate") + " WHERE design = ?");
+    Statement estimate = database.prepare(insert_sql("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
+    for (query.bind_all(source_index + 1); query.step();) {
+      estimate
+          .bind_all(target_index + 1, query.column_text(0), query.column_text(1),
+                    query.column_double(2), query.column_double(3), query.column_double(4))
+          .step();
     }
   });
 }
 
-void Store::clear_design(std::uint32_t number) {
+void Store::clear_design(std::uint32_t index) {
   const Database& database = file_->database;
-  transact([&] {
-    database.prepare("DELETE FROM " + rows("block", "id BETWEEN ? AND ?"))
-        .with(block_id(number, 0), block_id(number, kLastBlock))
+  in_transaction([&] {
+    database.prepare("DELETE FROM " + delete_target_sql("block", "id BETWEEN ? AND ?"))
+        .bind_all(block_id(index, 0), block_id(index, kLastBlock))
         .step();
     for (const char* name : {"law", "estimate"}) {
-      database.prepare("DELETE FROM " + rows(name, "design = ?")).with(number + 1).step();
+      database.prepare("DELETE FROM " + delete_target_sql(name, "design = ?"))
+          .bind_all(index + 1)
+          .step();
     }
-    if (archive_ == 0) return save({number, design(number).value().label, {}, {}, {}});
-    database.prepare("DELETE FROM " + rows("design", "id = ?")).with(number + 1).step();
-    if (database.whole("SELECT EXISTS(SELECT 1 FROM " + table("design") + ")") == 0) {
-      database.run("DELETE FROM " + rows("study", "true"));
+    if (archive_ == 0) return save_design({index, find_design(index).value().label, {}, {}, {}});
+    database.prepare("DELETE FROM " + delete_target_sql("design", "id = ?"))
+        .bind_all(index + 1)
+        .step();
+    if (database.query_int("SELECT EXISTS(SELECT 1 FROM " + table_sql("design") + ")") == 0) {
+      database.execute("DELETE FROM " + delete_target_sql("study", "true"));
     }
   });
 }
 
 // ---- Archives ----------------------------------------------------------------------------------
 
-std::vector<std::uint32_t> Store::archives() const {
+std::vector<std::uint32_t> Store::archive_numbers() const {
   std::vector<std::uint32_t> numbers;
-  if (file_->design_table != "design") return numbers;  // older layouts have none
-  Statement get = file_->database.prepare("SELECT DISTINCT archive FROM archived_study ORDER BY 1");
-  while (get.step()) numbers.push_back(static_cast<std::uint32_t>(get.whole(0)));
+  if (file_->design_table_sql != "design") return numbers;  // older layouts have no archives
+  Statement query =
+      file_->database.prepare("SELECT DISTINCT archive FROM archived_study ORDER BY 1");
+  while (query.step()) numbers.push_back(static_cast<std::uint32_t>(query.column_int(0)));
   return numbers;
 }
 
 Store Store::archive(std::uint32_t number) const { return {file_, number}; }
 
-Store Store::new_archive(const Store& from) {
-  const std::int64_t last = file_->database.whole("SELECT max(archive) FROM archived_study");
+Store Store::create_archive(const Store& source) {
+  const std::int64_t last = file_->database.query_int("SELECT max(archive) FROM archived_study");
   Store created = archive(static_cast<std::uint32_t>(last) + 1);
-  created.copy_study(from);
+  created.copy_study_settings(source);
   return created;
 }
 
 void Store::delete_archives(const std::vector<std::uint32_t>& numbers) {
-  transact([&] {
+  in_transaction([&] {
     for (const std::uint32_t number : numbers) {
       Store deleted = archive(number);
-      for (const StoredDesign& each : deleted.designs()) deleted.clear_design(each.number);
+      for (const StoredDesign& stored : deleted.designs()) deleted.clear_design(stored.index);
     }
   });
-  file_->database.run("VACUUM");
+  file_->database.execute("VACUUM");
 }
 
 }  // namespace nines

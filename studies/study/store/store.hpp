@@ -1,4 +1,6 @@
-// Store: a study and what its blocks say, in one SQLite file that survives whatever happens.
+// Store: a crash-safe SQLite file that holds a study and its simulated blocks.
+//
+// Start at `Store`. layout.hpp has the tables, and database.hpp wraps SQLite.
 #pragma once
 
 #include <cstdint>
@@ -10,69 +12,69 @@
 #include <string_view>
 #include <vector>
 
-#include "studies/estimate/figures.hpp"
+#include "studies/estimate/named_estimates.hpp"
 #include "studies/study/study.hpp"
 
 namespace nines {
 
-/// What a store cannot do: with the path and, from the system or SQLite, its words.
+/// A store operation failed. The message has the path, and the error of the system or of SQLite.
 class StoreError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// Blocks of rare-event sampling are numbered from here. Their `runs` are 0, because that counts
-/// plain runs. A block whose summary has no runs either says that the design has nothing to force.
+/// Blocks of rare-event sampling are numbered from here. Their `runs` is 0, since it counts plain
+/// runs. If such a block's summary also has no runs, the design has no failures to force.
 inline constexpr std::uint32_t kFirstBranchBlock = 0xC0000000U;
-/// Earlier releases, which forced no rare draws, numbered such blocks from here. Their blocks count
-/// only for a design that they have finished.
-inline constexpr std::uint32_t kFirstOlderBranchBlock = 0x80000000U;
+/// Earlier releases, which did not force rare draws, numbered their branch blocks from here. These
+/// blocks are used only for a design that such a release finished.
+inline constexpr std::uint32_t kFirstLegacyBranchBlock = 0x80000000U;
 
-/// What one block says, as bytes: see `to_bytes`.
+/// The result of one block of runs, serialised for a store or an MPI message.
 struct StoredBlock {
   std::uint32_t design = 0;
-  std::uint32_t block = 0;
+  std::uint32_t index = 0;
   std::uint32_t runs = 0;
-  std::string summary;  ///< to_bytes
-  std::string laws;     ///< that summaries from here on name: LawsInUse::fresh
-  /// The summary itself, where it has not left the process; else it is read from the bytes.
-  std::shared_ptr<const RunsSummary> parsed = nullptr;
+  std::string summary;            ///< the output of `serialize_summary`
+  std::string new_distributions;  ///< response-time distributions that first occur here
+  /// Saves deserialising `summary`. Null if the block came from a store or from another rank.
+  std::shared_ptr<const RunsSummary> parsed_summary = nullptr;
 };
 
-/// Which part of a study a store is for: of N, the i-th, from 1.
-struct Shard {
-  std::uint32_t i = 1;
-  std::uint32_t of = 1;
-  bool operator==(const Shard&) const = default;
+/// The part of a study that a store holds: shard `number` of `count`, numbered from 1.
+struct StoreShard {
+  std::uint32_t number = 1;
+  std::uint32_t count = 1;
+  bool operator==(const StoreShard&) const = default;
 };
 
-/// Whether a file is a SQLite database, ours or another's. Nothing is locked or changed.
-bool is_database(const std::string& path);
+/// True if the file has an SQLite header, even if it is not a store. Locks and changes nothing.
+bool is_sqlite_file(const std::string& path);
 
 /// What a store records of one design, besides its blocks.
 struct StoredDesign {
-  std::uint32_t number = 0;  ///< from 0
+  std::uint32_t index = 0;  ///< zero-based index in the study
   std::string label;
-  std::optional<std::string> stopped_by;  ///< nullopt: not finished
-  std::string simulator;  ///< the releases that wrote its blocks; empty: it has no blocks
-  std::string build;      ///< `build_id()` of the program that last wrote or replayed a block
+  std::optional<std::string> stop_reason;  ///< nullopt if the design is not finished
+  std::string releases;  ///< the releases that wrote its blocks; empty if it has no blocks
+  std::string build;     ///< `build_id()` of the program that last wrote or replayed a block
 };
 
-/// A block without its summary.
+/// The metadata of a stored block, without its summary.
 struct BlockInfo {
-  std::uint32_t block = 0;
+  std::uint32_t index = 0;
   std::uint32_t runs = 0;
-  std::size_t bytes = 0;
+  std::size_t size_bytes = 0;
 };
 using BlockFilter = std::function<bool(const BlockInfo&)>;
 
-/// A study and its results. Besides the current study, a file holds archives: results that left the
-/// study, each with the study that it belonged to. `archive` returns one as a Store on the same
-/// connection. The tables are described in docs/reference/store.md. All errors are StoreErrors.
+/// A study and its results. A file also holds archives: results that were removed from the study,
+/// each with the study that it belonged to. `archive` returns one as a `Store` on the same
+/// connection. docs/reference/store.md describes the tables. All errors throw `StoreError`.
 class Store {
  public:
   /// Creates a file that must not exist yet. It appears under its name only after `fill` has run.
-  static Store create(const std::string& path, const LoadedStudy& study, const Shard& shard,
+  static Store create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                       const std::function<void(Store&)>& fill = {});
   enum class Access : unsigned char { read, write };
   /// Opens a store of this release or an earlier one; for writing, an older layout is migrated.
@@ -81,79 +83,81 @@ class Store {
 
   const std::string& path() const;
   bool is_writable() const;
-  /// Runs `work` atomically: after a crash, all of its changes are there or none.
-  void transact(const std::function<void()>& work);
+  /// Runs `work` atomically: after a crash, either all of its changes are stored or none.
+  void in_transaction(const std::function<void()>& work);
 
   // ---- The study
 
   StudyTexts texts() const;
-  std::string machine() const;  ///< on which the study was begun
-  /// Returns the hash of the topology's meaning, by the release that last set the study.
+  std::string machine() const;  ///< returns the host on which the store was created
+  /// Returns the topology's `input_hash`, as computed by the release that last set the study.
   std::string input_hash() const;
-  Shard shard() const;
-  /// Replaces the study and its list of designs. Designs keep their blocks by number, so those that
-  /// change must have been moved to an archive.
-  void set_study(const LoadedStudy& study, const Shard& shard);
-  /// Takes over the settings and the input hash of another store's study, except its shard.
-  void copy_study(const Store& from);
+  StoreShard shard() const;
+  /// Replaces the study and its list of designs. Blocks stay attached to design indices, so first
+  /// move the results of any design that changes to an archive.
+  void set_study(const LoadedStudy& study, const StoreShard& shard);
+  /// Copies the texts, settings and input hash of the study in `source`. The shard becomes 1/1.
+  void copy_study_settings(const Store& source);
 
   // ---- Designs and blocks
 
   /// Returns all designs of the current study, or those that an archive holds, in order.
   std::vector<StoredDesign> designs() const;
-  std::optional<StoredDesign> design(std::uint32_t number) const;
-  std::size_t designs_done() const;
+  std::optional<StoredDesign> find_design(std::uint32_t index) const;
+  std::size_t count_finished_designs() const;
   /// Adds blocks that this program has simulated, in one transaction.
-  void add(const std::vector<StoredBlock>& blocks);
-  /// Marks a design as finished, and stores its figures for SQL queries.
-  void finish(std::uint32_t design, const std::string& stopped_by,
-              const std::vector<Figure>& figures);
-  /// Records that this program reproduces a design's blocks, and marks the design as not finished.
-  void reopen(std::uint32_t design);
-  /// Calls `each` with the response-time distributions that a design's blocks refer to.
-  void laws_of(std::uint32_t design, const std::function<void(const std::string&)>& each) const;
-  /// Calls `each` with the blocks of a design, in order.
-  void blocks_of(std::uint32_t design, const std::function<void(const StoredBlock&)>& each) const;
+  void add_blocks(const std::vector<StoredBlock>& blocks);
+  /// Marks a design as finished, and stores its estimates for SQL queries.
+  void finish_design(std::uint32_t design, const std::string& stop_reason,
+                     const std::vector<NamedEstimate>& estimates);
+  /// Records that this build reproduces a design's blocks, and marks the design as not finished.
+  void reopen_design(std::uint32_t design);
+  /// Calls `callback` with each encoded set of response-time distributions that a design uses.
+  void for_each_distribution(std::uint32_t design,
+                             const std::function<void(const std::string&)>& callback) const;
+  /// Calls `callback` with each block of a design, in index order.
+  void for_each_block(std::uint32_t design,
+                      const std::function<void(const StoredBlock&)>& callback) const;
   std::vector<BlockInfo> list_blocks(std::uint32_t design) const;
-  std::optional<StoredBlock> block(std::uint32_t design, std::uint32_t block) const;
+  std::optional<StoredBlock> find_block(std::uint32_t design, std::uint32_t block) const;
   /// Returns the number of blocks of plain runs, over all designs.
-  std::size_t plain_blocks() const;
-  /// Adds the results of design `number` of `from` to design `to`; with a filter, only some blocks.
-  /// Throws if a block is here already with other content.
-  void copy_design(const Store& from, std::uint32_t number, std::uint32_t to,
+  std::size_t count_plain_blocks() const;
+  /// Adds the results of design `source_index` of `source` to design `target_index`, keeping the
+  /// blocks that `filter` accepts. Throws if a block already exists with different content.
+  void copy_design(const Store& source, std::uint32_t source_index, std::uint32_t target_index,
                    const BlockFilter& filter = {});
   /// Deletes the results of a design. An archive that becomes empty is deleted too.
   void clear_design(std::uint32_t design);
 
   // ---- Archives, numbered from 1
 
-  std::vector<std::uint32_t> archives() const;
+  std::vector<std::uint32_t> archive_numbers() const;
   Store archive(std::uint32_t number) const;
-  /// Creates an empty archive for results of the study of `from`.
-  Store new_archive(const Store& from);
-  /// Returns 0 for the current study.
+  /// Creates an empty archive for results of the study in `source`.
+  Store create_archive(const Store& source);
+  /// Returns the number of this archive, or 0 for the current study.
   std::uint32_t archive_number() const { return archive_; }
-  /// Deletes archives for good, and shrinks the file.
+  /// Deletes archives permanently, and shrinks the file.
   void delete_archives(const std::vector<std::uint32_t>& numbers);
 
  private:
-  struct File;
-  Store(std::shared_ptr<File> file, std::uint32_t archive);
-  std::string table(const std::string& name) const;
-  std::string insert(const char* verb, const char* name, const char* values) const;
-  std::string rows(const char* name, const char* condition) const;
+  struct SharedFile;
+  Store(std::shared_ptr<SharedFile> file, std::uint32_t archive);
+  std::string table_sql(const std::string& name) const;
+  std::string insert_sql(const char* verb, const char* name, const char* values) const;
+  std::string delete_target_sql(const char* name, const char* condition) const;
   std::optional<std::string> find_setting(const char* key) const;
   std::string setting(const char* key) const;
-  void set(const std::string& key, const std::string& value);
-  void add_files(const NamedFiles& files);
-  void add_law(std::uint32_t design, const std::string& content);
-  void save(const StoredDesign& design);
+  void set_setting(const std::string& key, const std::string& value);
+  void add_files(const DataFiles& files);
+  void add_distributions(std::uint32_t design, const std::string& content);
+  void save_design(const StoredDesign& design);
 
-  std::shared_ptr<File> file_;
+  std::shared_ptr<SharedFile> file_;
   std::uint32_t archive_;
 };
 
 /// Returns the host name, operating system and processor.
-std::string this_machine();
+std::string describe_this_machine();
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Experiments: the same bits however they are run, sensible stops, and laws of each mechanism.
+// Tests the public API and campaigns: reproducibility, stopping rules, agreement with closed forms.
 #include "studies/estimate/campaign.hpp"
 
 #include <algorithm>
@@ -15,43 +15,43 @@
 #include "studies/rare_events/combine.hpp"
 #include "studies/report/report.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "tests/effort.hpp"
-#include "tests/engine/reference_simulator.hpp"
+#include "tests/engine/run/reference_simulator.hpp"
 #include "tests/files.hpp"
 #include "tests/program.hpp"
 #include "tests/support.hpp"
-#include "topologies/loading/trimmed.hpp"
+#include "tests/test_size.hpp"
+#include "topologies/loading/trim.hpp"
 
 namespace nines::test::campaign_test {
 namespace {
 
-/// nines.hpp asks what `nines run` asks, and finds topologies as it does.
-TEST(Library, GivesTheFiguresOfTheProgram) {
-  const Loaded loaded = load_topology_file(topology_path("web-shop"));
-  Campaign campaign = campaign_for(*loaded.topology);
+/// The API of nines.hpp finds topologies and simulates them in the same way as `nines run`.
+TEST(PublicApi, MatchesADirectCampaign) {
+  const LoadResult loaded = load_topology_file(resolve_topology_path("web-shop"));
+  Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 640;
   const auto system = compile(*loaded.topology);
-  const Estimates right = estimate(*system, campaign, run_campaign(*system, campaign));
+  const Estimates expected = estimate(*system, campaign, run_campaign(*system, campaign));
   const Results results = Simulation("web-shop").run({.runs = 640});
   EXPECT_EQ(results.runs, 640U);
-  EXPECT_EQ(results.at("shop", "unavailability").value, right.services[0].unavailability.value);
-  EXPECT_EQ(results.at("shop", "unavailability").high, right.services[0].unavailability.high);
+  EXPECT_EQ(results.at("shop", "unavailability").value, expected.services[0].unavailability.value);
+  EXPECT_EQ(results.at("shop", "unavailability").high, expected.services[0].unavailability.high);
   EXPECT_THROW(results.at("shop", "nothing"), std::out_of_range);
   EXPECT_THROW(Simulation("web-shpo"), std::runtime_error);
   EXPECT_THROW(Simulation::from_text("nines: 1\n"), std::runtime_error);
 }
 
-/// For an ordinary design, and for one of ten nines that plain runs never see down.
-TEST(Library, RunsAsNeededWithTheRowsOfTheProgram) {
+/// Covers an ordinary design, and one with ten nines in which plain runs see no outage.
+TEST(PublicApi, RunAsNeededMatchesTheCliCsv) {
   for (const std::string name : {"etcd-three", "three-of-everything"}) {
     const Results results = Simulation(name).run_as_needed();
     const std::string rows = nines("run " + name + " --csv --quiet").out;
     std::size_t count = 0;
-    for (const auto& [subject, figures] : results.figures) {
-      for (const auto& [measure, range] : figures) {
+    for (const auto& [subject, metrics] : results.figures) {
+      for (const auto& [measure, range] : metrics) {
         const std::string row =
-            fmt::format("\n{},{},{},{},{}\r", subject, measure, csv_cell(range.value),
-                        csv_cell(range.low), csv_cell(range.high));
+            fmt::format("\n{},{},{},{},{}\r", subject, measure, format_csv_number(range.value),
+                        format_csv_number(range.low), format_csv_number(range.high));
         EXPECT_NE(rows.find(row), std::string::npos) << name << row;
         ++count;
       }
@@ -65,27 +65,29 @@ TEST(Library, RunsAsNeededWithTheRowsOfTheProgram) {
   }
 }
 
-/// Who asks for what there is not is told what there is: services first, then the figures of one.
-TEST(Library, NamesWhatThereIs) {
+/// The error for an unknown service lists the services; for an unknown metric, the metrics.
+TEST(PublicApi, LookupErrorsListTheValidNames) {
   Results results;
   results.figures["shop"]["downtime_per_year_s"] = {};
   results.figures["shop"]["unavailability"] = {};
   results.figures["till"]["outages_per_year"] = {};
-  const auto told = [&](const std::string& subject, const std::string& figure) -> std::string {
+  const auto lookup_error = [&](const std::string& subject,
+                                const std::string& metric) -> std::string {
     try {
-      results.at(subject, figure);
+      results.at(subject, metric);
     } catch (const std::out_of_range& error) {
       return error.what();
     }
     return "";
   };
-  EXPECT_EQ(told("shop", "nines"),
+  EXPECT_EQ(lookup_error("shop", "nines"),
             "'shop' has no figure 'nines'; there are: downtime_per_year_s, unavailability");
-  EXPECT_EQ(told("shpo", "nines"), "no service or group is called 'shpo'; there are: shop, till");
+  EXPECT_EQ(lookup_error("shpo", "nines"),
+            "no service or group is called 'shpo'; there are: shop, till");
 }
 
-/// Parts that are new do not fail yet; in the long run they do.
-TEST(Library, StartsInTheLongRunIfAsked) {
+/// New components that wear out rarely fail in their first 20 days. In steady state they do fail.
+TEST(PublicApi, StartsInSteadyStateOnRequest) {
   const Simulation simulation = Simulation::from_text(
       "nines: 1\n"
       "components: {users: {kind: client}, a: {kind: node, failures: {worn: {time_to_failure: "
@@ -99,20 +101,20 @@ TEST(Library, StartsInTheLongRunIfAsked) {
         .value;
   };
   EXPECT_LT(outages(false), 0.5);
-  EXPECT_GT(outages(true), 2.5);  // 365 / 101
+  EXPECT_GT(outages(true), 2.5);  // expected: 365 / 101 = 3.6 outages a year
 }
 
-/// None of the options is forgotten: each has another value than it has by itself.
-TEST(Library, AsksWhatItsOptionsSay) {
-  const Loaded loaded = load_topology_file(topology_path("one-server"));
-  Campaign campaign = campaign_for(*loaded.topology);
+/// Every option gets a non-default value, so an option that is ignored changes the result.
+TEST(PublicApi, PassesEveryOptionToTheCampaign) {
+  const LoadResult loaded = load_topology_file(resolve_topology_path("one-server"));
+  Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 640;
   campaign.horizon_s = 720.0 * kHour_s;
   campaign.seed = 7;
   campaign.confidence = 0.5;
   campaign.steady_state = true;
   const auto system = compile(*loaded.topology);
-  const Estimates right = estimate(*system, campaign, run_campaign(*system, campaign));
+  const Estimates expected = estimate(*system, campaign, run_campaign(*system, campaign));
   const Results results = Simulation("one-server")
                               .run({.runs = 640,
                                     .horizon_s = 720.0 * kHour_s,
@@ -120,44 +122,45 @@ TEST(Library, AsksWhatItsOptionsSay) {
                                     .confidence = 0.5,
                                     .threads = 1,
                                     .steady_state = true});
-  const Estimate& unavailability = right.services[0].unavailability;
-  EXPECT_GT(unavailability.low, 0.0);  // else it says little of the interval
+  const Estimate& unavailability = expected.services[0].unavailability;
+  EXPECT_GT(unavailability.low, 0.0);  // a bound of 0 would not test the confidence level
   EXPECT_EQ(results.at("site", "unavailability").value, unavailability.value);
   EXPECT_EQ(results.at("site", "unavailability").low, unavailability.low);
   EXPECT_EQ(results.at("site", "unavailability").high, unavailability.high);
 }
 
-std::string library_text(const std::string& name) { return content(library_path(name)); }
+std::string library_yaml(const std::string& name) { return file_contents(library_path(name)); }
 
-std::string json(const std::string& text, const Campaign& campaign) {
-  const Topology topology = topology_of(text);
+std::string simulate_to_json(const std::string& text, const Campaign& campaign) {
+  const Topology topology = topology_from_yaml(text);
   const auto system = compile(topology);
-  Campaign complete = campaign;
-  complete.questions.availability_objective = topology.objectives.availability;
-  complete.questions.rto_s = topology.objectives.rto_s;
-  const Outcome outcome = run_campaign(*system, complete);
-  const Estimates estimates = estimate(*system, complete, outcome);
-  return cli::report_json({topology, complete, outcome, estimates, false});
+  Campaign with_objectives = campaign;
+  with_objectives.measure_options.availability_objective = topology.objectives.availability;
+  with_objectives.measure_options.rto_s = topology.objectives.rto_s;
+  const CampaignOutcome outcome = run_campaign(*system, with_objectives);
+  const Estimates estimates = estimate(*system, with_objectives, outcome);
+  return report::report_json({topology, with_objectives, outcome, estimates, false});
 }
 
-/// Down for an hour of ten, five hours apart: never together, and no product of two says so.
-TEST(SteadyState, IsNotToldOfThoseThatGoByTheClock) {
+/// Both nodes are down 1 h in 10 h, offset by 5 h, so they never overlap. A steady-state start
+/// would treat them as independent, and must be rejected.
+TEST(SteadyState, RejectsDeterministicFailureCycles) {
   const std::string text =
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  a: {kind: node, failures: {u: {time_to_failure: 9h, time_to_repair: 1h}}}\n"
       "  b: {kind: node, age: 5h, failures: {u: {time_to_failure: 9h, time_to_repair: 1h}}}\n"
       "groups: {g: {policy: active_active, members: [a, b]}}\n"
       "services: {s: {from: users, through: g}}\n";
-  Campaign e;
-  e.runs = 64;
-  EXPECT_TRUE(ask(text, e).service().none_seen);
-  e.steady_state = true;
-  EXPECT_THROW(ask(text, e), std::invalid_argument);
+  Campaign campaign;
+  campaign.runs = 64;
+  EXPECT_TRUE(run_topology(text, campaign).service().no_downtime_seen);
+  campaign.steady_state = true;
+  EXPECT_THROW(run_topology(text, campaign), std::invalid_argument);
 }
 
-/// The first patch of a run comes within days and the next after months: as means, too.
-/// It would lie in the start that is dropped. What `--experiment` asks for comes long after that.
-TEST(SteadyState, HasNoPlaceForWhatHasOneStatedTime) {
+/// An event at a fixed time would fall into the discarded warm-up period, so it is rejected. An
+/// experiment selected with `--experiment` is scheduled after the warm-up, and is counted.
+TEST(SteadyState, RejectsOneOffEvents) {
   const std::string text =
       "nines: 1\ncomponents: {u: {kind: client}, \"w-[1..2]\": {kind: node, failures: {f: {mttf: "
       "30d, mttr: 1h}}}}\ngroups: {g: {policy: active_active, members: w-*}}\n"
@@ -165,255 +168,271 @@ TEST(SteadyState, HasNoPlaceForWhatHasOneStatedTime) {
   Campaign campaign;
   campaign.steady_state = true;
   campaign.runs = 64;
-  const std::string kill = "experiments: {k: {of: g, victims: all, when: {at: 1h}, for: 5min}}\n";
-  for (const std::string& once :
-       {kill, std::string("work: {k: {of: g, when: {at: 1h}, takes: 5min}}\n")}) {
-    EXPECT_THROW(prepare(*compile(topology_of(text + once)), campaign), std::invalid_argument);
+  const std::string kill_experiment =
+      "experiments: {k: {of: g, victims: all, when: {at: 1h}, for: 5min}}\n";
+  for (const std::string& one_off :
+       {kill_experiment, std::string("work: {k: {of: g, when: {at: 1h}, takes: 5min}}\n")}) {
+    EXPECT_THROW(prepare_campaign(*compile(topology_from_yaml(text + one_off)), campaign),
+                 std::invalid_argument);
   }
-  const Topology topology = topology_of(text + kill);
-  campaign.horizon_s = horizon_of_experiment_s(topology, "k");
-  const auto system = compile(*trimmed(std::make_shared<Prepared>(topology), {false, "k"}));
-  const Outcome outcome = run_campaign(*system, campaign);
+  const Topology topology = topology_from_yaml(text + kill_experiment);
+  campaign.horizon_s = experiment_horizon_s(topology, "k");
+  const auto system =
+      compile(*trim_topology(std::make_shared<PreparedTopology>(topology), {false, "k"}));
+  const CampaignOutcome outcome = run_campaign(*system, campaign);
   EXPECT_EQ(outcome.summary.services[0].runs_with_outage, 64u);
 }
 
-TEST(SteadyState, HasNoMoreOfWhatIsPlannedThanTheLongRun) {
-  const auto system =
-      compile(topology_of("nines: 1\ncomponents:\n  users: {kind: client}\n  web: {kind: node}\n"
-                          "groups: {g: {policy: active_active, members: web}}\n"
-                          "services: {s: {from: users, through: g}}\n"
-                          "work: {patch: {of: g, when: {every: 90d}, takes: 8h}}\n"),
-              Laws::memoryless);
-  Campaign e;
-  e.runs = effort<std::uint64_t>(20'000, 80'000);
-  e.horizon_s = 90 * 86400.0;
-  e.steady_state = true;
-  const Estimates estimates = estimate(*system, e, run_campaign(*system, e));
-  expect_agrees(estimates.services[0].unavailability, solve(*system, {}).services[0].unavailability,
-                "patches in the long run");
+/// A run's first patch comes sooner than later ones. That must not bias the steady state.
+TEST(SteadyState, MaintenanceDowntimeMatchesTheExactSolution) {
+  const auto system = compile(
+      topology_from_yaml("nines: 1\ncomponents:\n  users: {kind: client}\n  web: {kind: node}\n"
+                         "groups: {g: {policy: active_active, members: web}}\n"
+                         "services: {s: {from: users, through: g}}\n"
+                         "work: {patch: {of: g, when: {every: 90d}, takes: 8h}}\n"),
+      DistributionForm::memoryless);
+  Campaign campaign;
+  campaign.runs = quick_or_long<std::uint64_t>(20'000, 80'000);
+  campaign.horizon_s = 90 * 86400.0;
+  campaign.steady_state = true;
+  const Estimates estimates = estimate(*system, campaign, run_campaign(*system, campaign));
+  expect_agrees(estimates.services[0].unavailability,
+                solve_exact(*system, {}).services[0].unavailability, "patches in the long run");
 }
 
-/// Nobody ever switches by hand, but the grid comes back by itself: down for 1 h of 1001, if the
-/// generator does not take over, which is one time in twenty.
-TEST(SteadyState, EndsWithAReturnWhereNobodyComes) {
-  Campaign e;
-  e.runs = effort<std::uint64_t>(2000, 8000);
-  e.horizon_s = 10 * kYear_s;
-  e.steady_state = true;
+/// There is no manual failover, so a failed automatic failover (1 in 20) lasts until the grid
+/// returns. The grid is down 1 h in 1001 h.
+TEST(SteadyState, FailedFailoverEndsWhenThePrimaryReturns) {
+  Campaign campaign;
+  campaign.runs = quick_or_long<std::uint64_t>(2000, 8000);
+  campaign.horizon_s = 10 * kYear_s;
+  campaign.steady_state = true;
   expect_agrees(
-      ask("nines: 1\ncomponents:\n  users: {kind: client}\n"
+      run_topology(
+          "nines: 1\ncomponents:\n  users: {kind: client}\n"
           "  grid: {kind: node, failures: {f: {mttf: 1000h, mttr: 1h}}}\n"
           "  diesel: {kind: node}\n"
           "groups: {power: {policy: active_standby, members: [grid, diesel], automatic: 95 "
           "%, otherwise: never, failback: automatic}}\n"
           "services: {s: {from: users, through: power}}\n",
-          e)
+          campaign)
           .service()
           .unavailability,
       0.05 / 1001, "by return alone");
 }
 
-/// How long a run may be, so that it has no more events than that: a group that scales has hundreds
-/// a day.
-double span_of(const System& system, double longest_s, double most_events) {
-  constexpr int kParts = 480;
+/// Returns the time, at most `longest_s`, in which a run reaches about `max_events` events. An
+/// autoscaling group has hundreds of events a day.
+double horizon_for_event_budget_s(const System& system, double longest_s, double max_events) {
+  constexpr int kSteps = 480;
   Simulator simulator(*system.model, {4});
-  simulator.begin(0);
-  int parts = 0;
-  while (parts < kParts && static_cast<double>(simulator.events()) < most_events) {
-    simulator.advance(longest_s * ++parts / kParts);
+  simulator.begin_run(0);
+  int steps = 0;
+  while (steps < kSteps && static_cast<double>(simulator.event_count()) < max_events) {
+    simulator.advance(longest_s * ++steps / kSteps);
   }
-  return longest_s * parts / kParts;
+  return longest_s * steps / kSteps;
 }
 
-/// A year, or as much of it as is quickly simulated.
+/// Returns a campaign with a one-year horizon, shortened if the topology has too many events.
 Campaign short_campaign(const std::string& text) {
   Campaign campaign;
-  campaign.horizon_s = span_of(*compile(topology_of(text)), campaign.horizon_s, effort(2e3, 1e9));
+  campaign.horizon_s = horizon_for_event_budget_s(*compile(topology_from_yaml(text)),
+                                                  campaign.horizon_s, quick_or_long(2e3, 1e9));
   return campaign;
 }
 
 class Library : public testing::TestWithParam<std::string> {};
 
-TEST_P(Library, HasTheSameBytesForAnyThreadsAndWidths) {
-  const std::string text = library_text(GetParam());
-  Campaign e = short_campaign(text);
-  e.runs = effort<std::uint64_t>(170, 1500);  // several blocks, the last not full
-  e.questions.at_s = {3600.0, 1e6};
-  e.threads = 1;
-  const std::string golden = json(text, e);
-  for (const unsigned threads : effort<std::vector<unsigned>>({7}, {2, 7})) {
-    e.threads = threads;
-    EXPECT_EQ(json(text, e), golden) << threads << " threads";
+TEST_P(Library, OutputIsIdenticalForAnyThreadCountAndSimdWidth) {
+  const std::string text = library_yaml(GetParam());
+  Campaign campaign = short_campaign(text);
+  campaign.runs = quick_or_long<std::uint64_t>(170, 1500);  // several blocks; the last is partial
+  campaign.measure_options.sample_times_s = {3600.0, 1e6};
+  campaign.threads = 1;
+  const std::string golden = simulate_to_json(text, campaign);
+  for (const unsigned threads : quick_or_long<std::vector<unsigned>>({7}, {2, 7})) {
+    campaign.threads = threads;
+    EXPECT_EQ(simulate_to_json(text, campaign), golden) << threads << " threads";
   }
-  for (const Width width : {Width::scalar, Width::avx2, Width::avx512}) {
-    e.width = width;
-    EXPECT_EQ(json(text, e), golden) << lanes(width).name;
+  for (const SimdWidth width : {SimdWidth::scalar, SimdWidth::avx2, SimdWidth::avx512}) {
+    campaign.simd_width = width;
+    EXPECT_EQ(simulate_to_json(text, campaign), golden) << simd_kernels(width).name;
   }
-  e.seed = 2;
-  EXPECT_NE(json(text, e), golden);
+  campaign.seed = 2;
+  EXPECT_NE(simulate_to_json(text, campaign), golden);
 }
 
-TEST_P(Library, HasTheSameBytesWhenStoppedByPrecision) {
-  const std::string text = library_text(GetParam());
-  Campaign e = short_campaign(text);
-  e.runs = effort<std::uint64_t>(450, 4000);
-  e.precision = 0.2;
-  e.threads = 1;
-  const std::string golden = json(text, e);
-  e.threads = 7;
-  EXPECT_EQ(json(text, e), golden);
+TEST_P(Library, PrecisionStopIsIdenticalForAnyThreadCount) {
+  const std::string text = library_yaml(GetParam());
+  Campaign campaign = short_campaign(text);
+  campaign.runs = quick_or_long<std::uint64_t>(450, 4000);
+  campaign.precision = 0.2;
+  campaign.threads = 1;
+  const std::string golden = simulate_to_json(text, campaign);
+  campaign.threads = 7;
+  EXPECT_EQ(simulate_to_json(text, campaign), golden);
 }
 
-TEST_P(Library, HasTheSameBytesInSteadyState) {
-  const std::string text = library_text(GetParam());
-  if (compile(topology_of(text))->scripted) return;  // it has no steady state
-  Campaign e = short_campaign(text);
-  const bool busy = e.horizon_s < kYear_s;
-  e.runs = busy ? 65 : effort<std::uint64_t>(130, 4000);  // several blocks
-  e.steady_state = true;
-  e.pilot_events = busy ? 300.0 : effort(2e4, 5e6);
-  e.threads = 1;
-  const std::string golden = json(text, e);
-  e.threads = 7;
-  EXPECT_EQ(json(text, e), golden);
+TEST_P(Library, SteadyStateOutputIsIdenticalForAnyThreadCount) {
+  const std::string text = library_yaml(GetParam());
+  if (compile(topology_from_yaml(text))->has_scripted_events) return;  // no steady state exists
+  Campaign campaign = short_campaign(text);
+  const bool has_many_events = campaign.horizon_s < kYear_s;
+  campaign.runs =
+      has_many_events ? 65 : quick_or_long<std::uint64_t>(130, 4000);  // more than one block
+  campaign.steady_state = true;
+  campaign.pilot_event_budget = has_many_events ? 300.0 : quick_or_long(2e4, 5e6);
+  campaign.threads = 1;
+  const std::string golden = simulate_to_json(text, campaign);
+  campaign.threads = 7;
+  EXPECT_EQ(simulate_to_json(text, campaign), golden);
 }
 
-struct Events final : EventObserver {
-  std::vector<std::pair<double, std::uint32_t>> lines;
-  void fired(double t_s, SlotId slot, const Reading&) override {
-    lines.emplace_back(t_s, static_cast<std::uint32_t>(slot));
+struct EventRecorder final : EventObserver {
+  std::vector<std::pair<double, std::uint32_t>> entries;
+  void on_event(double t_s, SlotId slot, const StateView&) override {
+    entries.emplace_back(t_s, static_cast<std::uint32_t>(slot));
   }
 };
 
-/// What observers are told: signals and the numbers of evaluations.
-struct Told final : Observer {
+/// Records every change of a signal and of an evaluation's numbers.
+struct ChangeRecorder final : Observer {
   struct Change {
     double t_s;
-    std::uint32_t what;
+    std::uint32_t source_id;
     std::uint32_t origin;
     std::vector<double> values;
     bool operator==(const Change&) const = default;
   };
   std::vector<Change> changes;
-  void signal_changed(const Moment& m, SignalId signal, bool value, SlotId origin) override {
-    changes.push_back({m.t_s,
+  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
+                        SlotId origin) override {
+    changes.push_back({snapshot.time_s,
                        static_cast<std::uint32_t>(signal),
                        static_cast<std::uint32_t>(origin),
                        {value ? 1.0 : 0.0}});
   }
-  void evaluated(const Moment& m, EvaluationId id, std::span<const double> numbers) override {
-    changes.push_back({m.t_s, static_cast<std::uint32_t>(id), 0, {numbers.begin(), numbers.end()}});
+  void on_numbers_change(const Snapshot& snapshot, EvaluationId id,
+                         std::span<const double> numbers) override {
+    changes.push_back(
+        {snapshot.time_s, static_cast<std::uint32_t>(id), 0, {numbers.begin(), numbers.end()}});
   }
 };
 
-TEST_P(Library, IsToldAlikeByTheReferenceSimulator) {
-  const auto system = compile(topology_of(library_text(GetParam())));
-  OutageObserver watch(*system->model, system->services, {});
-  Events fast, slow;
-  Told fast_told, slow_told;
-  Simulator simulator(*system->model, {4}, {&watch, &fast_told}, &fast);
-  ReferenceSimulator reference(*system->model, 4, Start::all_new, {&slow_told}, &slow);
-  // The slow one looks at everything at every event.
-  const bool large = system->model->cells.size() > 300;
-  const std::uint32_t runs = large ? effort(1U, 3U) : effort(5U, 30U);
-  const double long_s = (large ? effort(3, 10) : 10) * kYear_s;
-  const double looks = static_cast<double>(system->model->signals.size());
-  const bool scales = std::any_of(system->groups.begin(), system->groups.end(),
-                                  [](const CompiledGroup& group) { return group.tells_use; });
-  const double most_events = std::max(300.0, effort(3e5, 1e8) / looks);
-  const double span_s = scales || large ? span_of(*system, long_s, most_events) : long_s;
+TEST_P(Library, MatchesTheReferenceSimulator) {
+  const auto system = compile(topology_from_yaml(library_yaml(GetParam())));
+  OutageObserver outage_observer(*system->model, system->services, {});
+  EventRecorder fast_events, reference_events;
+  ChangeRecorder fast_changes, reference_changes;
+  Simulator simulator(*system->model, {4}, {&outage_observer, &fast_changes}, &fast_events);
+  ReferenceSimulator reference(*system->model, 4, StartCondition::all_new, {&reference_changes},
+                               &reference_events);
+  // The reference simulator recomputes everything at each event, so large models get shorter runs.
+  const bool is_large = system->model->cells.size() > 300;
+  const std::uint32_t runs = is_large ? quick_or_long(1U, 3U) : quick_or_long(5U, 30U);
+  const double max_horizon_s = (is_large ? quick_or_long(3, 10) : 10) * kYear_s;
+  const double signal_count = static_cast<double>(system->model->signals.size());
+  const bool autoscales = std::any_of(system->groups.begin(), system->groups.end(),
+                                      [](const CompiledGroup& group) { return group.needs_usage; });
+  const double max_events = std::max(300.0, quick_or_long(3e5, 1e8) / signal_count);
+  const double horizon_s = autoscales || is_large
+                               ? horizon_for_event_budget_s(*system, max_horizon_s, max_events)
+                               : max_horizon_s;
   for (std::uint32_t run = 0; run < runs; ++run) {
-    simulator.begin(run);
-    watch.open(simulator.moment(), run);
-    simulator.advance(span_s);
-    simulator.end();
-    reference.run(run, span_s);
+    simulator.begin_run(run);
+    outage_observer.start_counting(simulator.snapshot(), run);
+    simulator.advance(horizon_s);
+    simulator.end_run();
+    reference.run(run, horizon_s);
   }
-  EXPECT_GT(fast.lines.size(), 100u);
-  EXPECT_EQ(fast.lines, slow.lines);
-  EXPECT_TRUE(fast_told.changes == slow_told.changes);
+  EXPECT_GT(fast_events.entries.size(), 100u);
+  EXPECT_EQ(fast_events.entries, reference_events.entries);
+  EXPECT_TRUE(fast_changes.changes == reference_changes.changes);
 
-  // And without anyone who watches events, through the loop for plain modes: the same story, told
-  // by the states that it reaches.
-  Simulator quiet(*system->model, {4});
-  Simulator watched(*system->model, {4}, {}, &fast);
-  for (std::uint32_t run = 0; run < effort(large ? 2U : 4U, 30U); ++run) {
-    quiet.begin(run);
-    watched.begin(run);
-    const double part_s = std::min(kYear_s, span_s);
-    for (int part = 1; part <= 10; ++part) {
-      quiet.advance(part * part_s);
-      watched.advance(part * part_s);
-      const State& a = quiet.now();
-      const State& b = watched.now();
-      ASSERT_EQ(a.failed, b.failed);
+  // Without an event observer the simulator uses a faster loop for plain failure modes. That loop
+  // must reach the same states.
+  Simulator unobserved(*system->model, {4});
+  Simulator observed(*system->model, {4}, {}, &fast_events);
+  for (std::uint32_t run = 0; run < quick_or_long(is_large ? 2U : 4U, 30U); ++run) {
+    unobserved.begin_run(run);
+    observed.begin_run(run);
+    const double step_s = std::min(kYear_s, horizon_s);
+    for (int step = 1; step <= 10; ++step) {
+      unobserved.advance(step * step_s);
+      observed.advance(step * step_s);
+      const State& a = unobserved.current_state();
+      const State& b = observed.current_state();
+      ASSERT_EQ(a.mode_failed, b.mode_failed);
       ASSERT_EQ(a.cells, b.cells);
-      ASSERT_EQ(a.signal, b.signal);
-      ASSERT_EQ(a.count, b.count);
+      ASSERT_EQ(a.signal_values, b.signal_values);
+      ASSERT_EQ(a.gate_sums, b.gate_sums);
       for (std::size_t i = 0; i < a.slots.size(); ++i) {
         ASSERT_EQ(a.slots[i].since_s, b.slots[i].since_s)
             << system->model->slot_name(SlotId(static_cast<std::uint32_t>(i)));
-        ASSERT_EQ(a.slots[i].left_s, b.slots[i].left_s);
-        ASSERT_EQ(a.slots[i].ordinal, b.slots[i].ordinal);
+        ASSERT_EQ(a.slots[i].remaining_s, b.slots[i].remaining_s);
+        ASSERT_EQ(a.slots[i].draw_index, b.slots[i].draw_index);
       }
     }
   }
 }
 
-TEST_P(Library, KeepsItsFailureTimesWhenAComponentIsAdded) {
-  const double span_s = span_of(*compile(topology_of(library_text(GetParam()))), 5 * kYear_s, 1e4);
-  const auto times = [&](const std::string& text) {
-    const auto system = compile(topology_of(text));
-    Events events;
+TEST_P(Library, AddingAComponentLeavesOtherEventTimesUnchanged) {
+  const double horizon_s = horizon_for_event_budget_s(
+      *compile(topology_from_yaml(library_yaml(GetParam()))), 5 * kYear_s, 1e4);
+  const auto event_times = [&](const std::string& text) {
+    const auto system = compile(topology_from_yaml(text));
+    EventRecorder events;
     Simulator simulator(*system->model, {6}, {}, &events);
-    std::vector<std::pair<double, std::string>> told;
+    std::vector<std::pair<double, std::string>> timeline;
     for (std::uint32_t run = 0; run < 20; ++run) {
-      simulator.begin(run);
-      simulator.advance(span_s);
+      simulator.begin_run(run);
+      simulator.advance(horizon_s);
     }
-    for (const auto& [t, slot] : events.lines) {
+    for (const auto& [t, slot] : events.entries) {
       const std::string name = system->model->slot_name(SlotId(slot));
-      if (!name.starts_with("a-stranger")) told.emplace_back(t, name);
+      if (!name.starts_with("a-stranger")) timeline.emplace_back(t, name);
     }
-    return told;
+    return timeline;
   };
-  std::string text = library_text(GetParam());
-  const auto alone = times(text);
+  std::string text = library_yaml(GetParam());
+  const auto original = event_times(text);
   text.insert(text.find("components:\n") + 12,
               "  a-stranger-[1..9]: {kind: node, failures: {f: {mttf: 9d, mttr: 1d}}}\n");
-  EXPECT_GT(alone.size(), 50u);
-  EXPECT_EQ(times(text), alone);
+  EXPECT_GT(original.size(), 50u);
+  EXPECT_EQ(event_times(text), original);
 }
 
-/// Everyday one in three: those among which none is so large that it takes half of the time.
-std::vector<std::string> some_of_the_library() {
+/// Returns every third library topology, offset to skip the slowest. Long test runs get them all.
+std::vector<std::string> sample_library_names() {
   const std::vector<std::string> all = library_names();
-  std::vector<std::string> some;
-  for (std::size_t i = effort<std::size_t>(2, 0); i < all.size(); i += effort<std::size_t>(3, 1))
-    some.push_back(all[i]);
-  return some;
+  std::vector<std::string> sample;
+  for (std::size_t i = quick_or_long<std::size_t>(2, 0); i < all.size();
+       i += quick_or_long<std::size_t>(3, 1))
+    sample.push_back(all[i]);
+  return sample;
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Library, testing::ValuesIn(some_of_the_library()), test_name);
+INSTANTIATE_TEST_SUITE_P(All, Library, testing::ValuesIn(sample_library_names()), test_name);
 
-TEST(Mser5, DropsTheTransientAndNoMore) {
+TEST(Mser5, DropsOnlyTheTransient) {
   std::vector<double> series;
   for (int i = 0; i < 500; ++i) {
-    const double noise = static_cast<double>(mix(static_cast<std::uint64_t>(i)) % 1000) / 1000.0;
+    const double noise =
+        static_cast<double>(hash_mix(static_cast<std::uint64_t>(i)) % 1000) / 1000.0;
     series.push_back(i < 60 ? 10.0 * (60 - i) / 60.0 + noise : noise);
   }
-  const auto drop = mser5(series);
-  ASSERT_TRUE(drop);
-  EXPECT_GE(*drop, 40u);
-  EXPECT_LE(*drop, 120u);
+  const auto truncation_point = mser5_truncation_point(series);
+  ASSERT_TRUE(truncation_point);
+  EXPECT_GE(*truncation_point, 40u);
+  EXPECT_LE(*truncation_point, 120u);
   for (double& x : series) x = 1.0;
-  EXPECT_EQ(mser5(series), 0u);
+  EXPECT_EQ(mser5_truncation_point(series), 0u);
   for (std::size_t i = 0; i < series.size(); ++i) series[i] = static_cast<double>(i);
-  EXPECT_FALSE(mser5(series)) << "a trend without end has no steady state";
+  EXPECT_FALSE(mser5_truncation_point(series)) << "a trend without end has no steady state";
 }
 
-const char* const kPair =
+const char* const kPairYaml =
     "nines: 1\n"
     "components:\n"
     "  users: {kind: client}\n"
@@ -421,201 +440,204 @@ const char* const kPair =
     "groups: {g: {policy: active_active, members: n-*}}\n"
     "services: {s: {from: users, through: g, workload: {reads: 100/s}}}\n";
 
-TEST(Served, IsTheShareOfEachMemberUpToItsCapacity) {
-  // Both up: 100 of 100. One up: 60 of 100, degraded. None: down. Steady state, u = 10/1010.
-  Campaign e;
-  e.runs = 40'000;
-  e.steady_state = true;
-  const Answer a = ask(kPair, e);
+TEST(Capacity, MembersServeUpToTheirCapacity) {
+  // Of 100 requests/s, two members serve 100, one serves 60 (degraded) and none serve 0 (down). In
+  // steady state each member is down with probability u = 10/1010.
+  Campaign campaign;
+  campaign.runs = 40'000;
+  campaign.steady_state = true;
+  const SimulatedTopology a = run_topology(kPairYaml, campaign);
   const double u = 10.0 / 1010.0;
   const double degraded = 2 * u * (1 - u);
   expect_agrees(*a.service().degraded_per_year_s, degraded * kYear_s, "degraded time");
   Estimate unserved =
-      map_falling(*a.service().request_availability, [](double r) { return 1.0 - r; });
+      map_decreasing(*a.service().request_availability, [](double r) { return 1.0 - r; });
   expect_agrees(unserved, u * u + degraded * 0.4, "requests not served");
 }
 
-TEST(Degraded, LeavesTheFractionOfTheCapacity) {
-  // One node of 100/s, half of it while degraded, 10 h in 1000 h; demand 80/s.
-  Campaign e;
-  e.runs = 20'000;
-  e.steady_state = true;
-  const Answer a =
-      ask("nines: 1\ncomponents:\n  users: {kind: client}\n"
-          "  n: {kind: node, capacity: 100/s, failures: {slow: {mttf: 1000h, mttr: 10h, degraded: "
-          "50 %}}}\n"
-          "groups: {g: {policy: active_active, members: n}}\n"
-          "services: {s: {from: users, through: g, workload: {writes: 80/s}}}\n",
-          e);
-  EXPECT_TRUE(a.service().none_seen) << "degraded is not down";
+TEST(Capacity, DegradedMemberKeepsAFractionOfItsCapacity) {
+  // The node serves 100/s, or 50/s while degraded (10 h after every 1000 h). Demand is 80/s.
+  Campaign campaign;
+  campaign.runs = 20'000;
+  campaign.steady_state = true;
+  const SimulatedTopology a = run_topology(
+      "nines: 1\ncomponents:\n  users: {kind: client}\n"
+      "  n: {kind: node, capacity: 100/s, failures: {slow: {mttf: 1000h, mttr: 10h, degraded: "
+      "50 %}}}\n"
+      "groups: {g: {policy: active_active, members: n}}\n"
+      "services: {s: {from: users, through: g, workload: {writes: 80/s}}}\n",
+      campaign);
+  EXPECT_TRUE(a.service().no_downtime_seen) << "degraded is not down";
   const double share = 10.0 / 1010.0;
   expect_agrees(*a.service().degraded_per_year_s, share * kYear_s, "degraded time");
-  expect_agrees(map_falling(*a.service().request_availability, [](double r) { return 1.0 - r; }),
+  expect_agrees(map_decreasing(*a.service().request_availability, [](double r) { return 1.0 - r; }),
                 share * 30.0 / 80.0, "requests not served");
 }
 
-TEST(Blame, GoesToTheCauseInProportionToItsOutages) {
-  // Two modes in series: the shares of downtime are MTTR/MTTF of each over their sum.
-  Campaign e;
-  e.runs = 20'000;
-  const Answer a =
-      ask("nines: 1\ncomponents:\n  users: {kind: client}\n"
-          "  n: {kind: node, failures: {a: {mttf: 500h, mttr: 3h}, b: {mttf: 800h, mttr: 9h}}}\n"
-          "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: "
-          "g}}\n",
-          e);
-  const double a_load = 3.0 / 500, b_load = 9.0 / 800;
-  for (const BlameShare& share : a.service().by_cause) {
-    const double exact = (share.names[0] == "n/a" ? a_load : b_load) / (a_load + b_load);
+TEST(DowntimeAttribution, SharesAreProportionalToMttrOverMttf) {
+  // For two modes in series, each share of downtime is its MTTR/MTTF divided by the sum of both.
+  Campaign campaign;
+  campaign.runs = 20'000;
+  const SimulatedTopology a = run_topology(
+      "nines: 1\ncomponents:\n  users: {kind: client}\n"
+      "  n: {kind: node, failures: {a: {mttf: 500h, mttr: 3h}, b: {mttf: 800h, mttr: 9h}}}\n"
+      "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: "
+      "g}}\n",
+      campaign);
+  const double a_ratio = 3.0 / 500, b_ratio = 9.0 / 800;
+  for (const CauseShare& share : a.service().downtime_by_cause) {
+    const double exact = (share.names[0] == "n/a" ? a_ratio : b_ratio) / (a_ratio + b_ratio);
     expect_agrees(share.share, exact, share.names[0], true);
   }
-  // Competing modes, clocks in operating time: A = 1 / (1 + sum of MTTR / MTTF).
-  expect_agrees(map_falling(a.service().availability, [](double x) { return 1.0 - x; }),
-                1.0 - 1.0 / (1.0 + a_load + b_load), "unavailability");
+  // For competing modes that age only while the node is up, A = 1 / (1 + sum of MTTR / MTTF).
+  expect_agrees(map_decreasing(a.service().availability, [](double x) { return 1.0 - x; }),
+                1.0 - 1.0 / (1.0 + a_ratio + b_ratio), "unavailability");
 }
 
-TEST(Dormancy, OfHalfHalvesTheFailuresInStandby) {
-  // Warm standby with two crews (own repair): a birth–death chain on the number failed, with rates
-  // (1 + d) l, l and m, 2 m (Trivedi, section 8): U = p2.
-  const double l = 1.0 / 500, m = 1.0 / 20, d = 0.5;
-  const double p1 = (1 + d) * l / m, p2 = p1 * l / (2 * m);
+TEST(Dormancy, WarmStandbyMatchesTheBirthDeathChain) {
+  // A warm standby with independent repairs is a birth–death chain on the number of failed nodes.
+  // Failure rates: (1 + d) l, l. Repair rates: m, 2 m. Unavailability is p2 (Trivedi, section 8).
+  const double l = 1.0 / 500, snapshot = 1.0 / 20, d = 0.5;
+  const double p1 = (1 + d) * l / snapshot, p2 = p1 * l / (2 * snapshot);
   const double exact = p2 / (1 + p1 + p2);
-  Campaign e;
-  e.runs = effort<std::uint64_t>(6'000, 20'000);
-  e.horizon_s = 10 * kYear_s;
-  e.steady_state = true;
-  const Answer a =
-      ask("nines: 1\ncomponents:\n  users: {kind: client}\n"
-          "  n-[1..2]: {kind: node, failures: {f: {mttf: 500h, mttr: 20h}}}\n"
-          "groups: {g: {policy: active_standby, members: n-*, dormancy: 50 %}}\n"
-          "services: {s: {from: users, through: g}}\n",
-          e);
+  Campaign campaign;
+  campaign.runs = quick_or_long<std::uint64_t>(6'000, 20'000);
+  campaign.horizon_s = 10 * kYear_s;
+  campaign.steady_state = true;
+  const SimulatedTopology a = run_topology(
+      "nines: 1\ncomponents:\n  users: {kind: client}\n"
+      "  n-[1..2]: {kind: node, failures: {f: {mttf: 500h, mttr: 20h}}}\n"
+      "groups: {g: {policy: active_standby, members: n-*, dormancy: 50 %}}\n"
+      "services: {s: {from: users, through: g}}\n",
+      campaign);
   expect_agrees(a.service().unavailability, exact, "unavailability");
 }
 
-/// Three machines that fail every 100 h, with one crew of that discipline.
-TEST(Crew, OfAnyDisciplineIsTheMachineRepairmanForAlikeMachines) {
-  // Exponential lives and repairs, alike machines: the number failed is the same birth–death chain
-  // whatever the order, shared included. p_i ~ n!/(n-i)! rho^i.
+/// Three machines with an MTTF of 100 h share one repair crew.
+TEST(RepairCrew, EveryDisciplineMatchesTheMachineRepairmanModel) {
+  // With identical machines and exponential times, the number of failed machines follows the same
+  // birth–death chain under every queueing discipline: p_i is proportional to n!/(n-i)! rho^i.
   const double rho = 0.1;
   const double p[] = {1.0, 3 * rho, 6 * rho * rho, 6 * rho * rho * rho};
-  Campaign e;
-  e.runs = effort<std::uint64_t>(1'500, 20'000);
-  e.horizon_s = 2 * kYear_s;
-  e.steady_state = true;
+  Campaign campaign;
+  campaign.runs = quick_or_long<std::uint64_t>(1'500, 20'000);
+  campaign.horizon_s = 2 * kYear_s;
+  campaign.steady_state = true;
   for (const char* discipline : {"fcfs", "random", "shared", "priority", "preemptive"}) {
-    const Answer a = ask(std::string("nines: 1\ncrews: {ops: {discipline: ") + discipline +
-                             "}}\n"
-                             "components:\n  users: {kind: client}\n"
-                             "  n-[1..3]: {kind: node, failures: {f: {mttf: 100h, mttr: 10h, "
-                             "repair: {crew: ops}}}}\n"
-                             "groups: {g: {policy: active_active, members: n-*}}\n"
-                             "services: {s: {from: users, through: g}}\n",
-                         e);
+    const SimulatedTopology a =
+        run_topology(std::string("nines: 1\ncrews: {ops: {discipline: ") + discipline +
+                         "}}\n"
+                         "components:\n  users: {kind: client}\n"
+                         "  n-[1..3]: {kind: node, failures: {f: {mttf: 100h, mttr: 10h, "
+                         "repair: {crew: ops}}}}\n"
+                         "groups: {g: {policy: active_active, members: n-*}}\n"
+                         "services: {s: {from: users, through: g}}\n",
+                     campaign);
     expect_agrees(a.service().unavailability, p[3] / (p[0] + p[1] + p[2] + p[3]), discipline);
   }
 }
 
-/// While one of two machines is repaired the other waits, in any order: without preemption priority
-/// changes nothing, and the chain is that of first come, first served (reference case B10).
-TEST(Crew, OfPriorityWithoutPreemptionFinishesWhatItHasBegun) {
-  Campaign e;
-  e.runs = 20'000;
-  e.horizon_s = 2 * kYear_s;
-  e.steady_state = true;
-  const Answer a =
-      ask("nines: 1\ncrews: {ops: {discipline: priority}}\ncomponents:\n  users: {kind: client}\n"
-          "  a: {kind: node, failures: {f: {mttf: 1000h, mttr: 10h, repair: {crew: ops, priority: "
-          "1}}}}\n"
-          "  b: {kind: node, failures: {f: {mttf: 300h, mttr: 40h, repair: {crew: ops, priority: "
-          "2}}}}\n"
-          "groups: {g: {policy: active_active, members: [a, b]}}\n"
-          "services: {s: {from: users, through: g}}\n",
-          e);
+/// With two machines at most one is waiting, so priority without preemption gives the same chain as
+/// first come, first served (reference case B10).
+TEST(RepairCrew, NonPreemptivePriorityFinishesTheCurrentRepair) {
+  Campaign campaign;
+  campaign.runs = 20'000;
+  campaign.horizon_s = 2 * kYear_s;
+  campaign.steady_state = true;
+  const SimulatedTopology a = run_topology(
+      "nines: 1\ncrews: {ops: {discipline: priority}}\ncomponents:\n  users: {kind: client}\n"
+      "  a: {kind: node, failures: {f: {mttf: 1000h, mttr: 10h, repair: {crew: ops, priority: "
+      "1}}}}\n"
+      "  b: {kind: node, failures: {f: {mttf: 300h, mttr: 40h, repair: {crew: ops, priority: "
+      "2}}}}\n"
+      "groups: {g: {policy: active_active, members: [a, b]}}\n"
+      "services: {s: {from: users, through: g}}\n",
+      campaign);
   expect_agrees(a.service().unavailability, 0.004841390273863718, "priority");
 }
 
-TEST(Rto, IsJudgedByWholeOutagesAlsoWhenTheHorizonCutsThem) {
-  // One failure, at a uniform time within the horizon (a Weibull of shape 1 over a short horizon is
-  // as good as that), lasts 10 h; the objective is 5 h: no run with an outage meets it.
-  Campaign e;
-  e.runs = 4000;
-  e.horizon_s = 20 * kHour_s;
-  const Answer a = ask(
+TEST(Rto, CountsTheFullLengthOfOutagesThatCrossTheHorizon) {
+  // A failure can occur at any time in the 20 h horizon, and lasts 10 h. The RTO is 5 h, so every
+  // run with an outage misses it, even if the outage begins just before the horizon.
+  Campaign campaign;
+  campaign.runs = 4000;
+  campaign.horizon_s = 20 * kHour_s;
+  const SimulatedTopology a = run_topology(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  n: {kind: node, failures: {f: {mttf: 40h, time_to_repair: 10h}}}\n"
       "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: g}}\n"
       "objectives: {rto: 5h}\n",
-      e);
-  EXPECT_EQ(a.estimates.objectives.at(0).met.value, a.service().no_outage.value);
-  EXPECT_LT(a.service().no_outage.value, 0.9);
+      campaign);
+  EXPECT_EQ(a.estimates.objectives.at(0).met_probability.value,
+            a.service().no_outage_probability.value);
+  EXPECT_LT(a.service().no_outage_probability.value, 0.9);
 }
 
-TEST(Precision, StopsOnceTheIntervalIsNarrowEnough) {
-  Campaign e;
-  e.runs = 10'000'000;
-  e.precision = 0.05;
-  const Answer a = ask(kPair, e);
-  EXPECT_EQ(a.outcome.stopped_by, StoppedBy::precision);
+TEST(Precision, StopsOnceTheConfidenceIntervalIsNarrowEnough) {
+  Campaign campaign;
+  campaign.runs = 10'000'000;
+  campaign.precision = 0.05;
+  const SimulatedTopology a = run_topology(kPairYaml, campaign);
+  EXPECT_EQ(a.outcome.stop_reason, StopReason::precision);
   const Estimate& u = a.service().unavailability;
   EXPECT_LE(0.5 * (u.high - u.low), 0.05 * u.value);
   EXPECT_GE(a.summary().runs_with_outage, 100u);
   EXPECT_LT(a.outcome.summary.runs, 1'000'000u);
 }
 
-TEST(Precision, MayBeThatOfAnyMeasure) {
+TEST(Precision, CanTargetAnyMeasure) {
   for (const char* const key : {"time_at_risk", "no_outage_probability"}) {
-    Campaign e;
-    e.runs = 10'000'000;
-    e.precision = 0.1;
-    e.precision_of = key;
-    const Answer a = ask(kPair, e);
-    EXPECT_EQ(a.outcome.stopped_by, StoppedBy::precision) << key;
-    const std::optional<Estimate> of = estimates_of(a.estimates, key).at(0);
-    EXPECT_LE(0.5 * (of->high - of->low), 0.1 * of->value) << key;
+    Campaign campaign;
+    campaign.runs = 10'000'000;
+    campaign.precision = 0.1;
+    campaign.precision_measure = key;
+    const SimulatedTopology a = run_topology(kPairYaml, campaign);
+    EXPECT_EQ(a.outcome.stop_reason, StopReason::precision) << key;
+    const std::optional<Estimate> measured = estimates_for_measure(a.estimates, key).at(0);
+    EXPECT_LE(0.5 * (measured->high - measured->low), 0.1 * measured->value) << key;
   }
 }
 
-TEST(NoneSeen, IsABoundAndNeverAHundredPercent) {
-  Campaign e;
-  e.runs = 100;
-  const Answer a =
-      ask("nines: 1\ncomponents:\n  users: {kind: client}\n"
-          "  n-[1..4]: {kind: node, failures: {f: {mttf: 10y, mttr: 6h}}}\n"
-          "groups: {g: {policy: active_active, members: n-*}}\nservices: {s: {from: users, "
-          "through: g}}\n",
-          e);
+TEST(NoOutageObserved, GivesAnUpperBoundOnUnavailability) {
+  Campaign campaign;
+  campaign.runs = 100;
+  const SimulatedTopology a = run_topology(
+      "nines: 1\ncomponents:\n  users: {kind: client}\n"
+      "  n-[1..4]: {kind: node, failures: {f: {mttf: 10y, mttr: 6h}}}\n"
+      "groups: {g: {policy: active_active, members: n-*}}\nservices: {s: {from: users, "
+      "through: g}}\n",
+      campaign);
   const ServiceEstimates& s = a.service();
-  EXPECT_TRUE(s.none_seen);
-  // -ln(0.025) / 100 a year, each of six hours.
+  EXPECT_TRUE(s.no_downtime_seen);
+  // The upper confidence bound is -ln(0.025) / 100 outages a year, each lasting six hours.
   EXPECT_NEAR(s.unavailability.high, 3.688879 / 100 * 6 * kHour_s / kYear_s, 1e-9);
   EXPECT_LT(s.availability.low, 1.0);
   EXPECT_TRUE(std::isfinite(s.nines.low));
 }
 
-TEST(UntilFirstOutage, OfAServiceThatCannotFailIsRefused) {
-  Campaign e;
-  e.questions.until_first_outage = true;
-  e.horizon_s = std::numeric_limits<double>::infinity();
-  const auto system =
-      compile(topology_of("nines: 1\ncomponents:\n  users: {kind: client}\n  n: {kind: node}\n"
-                          "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: "
-                          "users, through: g}}\n"));
-  EXPECT_THROW(run_campaign(*system, e), std::invalid_argument);
+TEST(UntilFirstOutage, IsRejectedIfTheServiceCannotFail) {
+  Campaign campaign;
+  campaign.measure_options.until_first_outage = true;
+  campaign.horizon_s = std::numeric_limits<double>::infinity();
+  const auto system = compile(
+      topology_from_yaml("nines: 1\ncomponents:\n  users: {kind: client}\n  n: {kind: node}\n"
+                         "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: "
+                         "users, through: g}}\n"));
+  EXPECT_THROW(run_campaign(*system, campaign), std::invalid_argument);
 }
 
-TEST(Memory, OfARunDoesNotGrowWithTheHorizon) {
-  // A hundred times the horizon, a hundred times the events, the same state.
-  const auto system = compile(topology_of(library_text("web-shop")));
-  const auto bytes = [&](double years) {
+TEST(Memory, DoesNotGrowWithTheHorizon) {
+  // A horizon 100 times as long has 100 times as many events, but a state of the same size.
+  const auto system = compile(topology_from_yaml(library_yaml("web-shop")));
+  const auto state_bytes_after = [&](double years) {
     Simulator simulator(*system->model, {1});
-    simulator.begin(0);
+    simulator.begin_run(0);
     simulator.advance(years * kYear_s);
-    const State& s = simulator.now();
-    return s.slots.capacity() * sizeof(Slot) + s.cells.capacity() + s.signal.capacity() +
-           s.failed.capacity() + s.timers.capacity() * sizeof(TimerState);
+    const State& s = simulator.current_state();
+    return s.slots.capacity() * sizeof(Slot) + s.cells.capacity() + s.signal_values.capacity() +
+           s.mode_failed.capacity() + s.timers.capacity() * sizeof(TimerState);
   };
-  EXPECT_EQ(bytes(1), bytes(100));
+  EXPECT_EQ(state_bytes_after(1), state_bytes_after(100));
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Do the 95 % intervals cover? 400 independent estimates of each of some cases whose exact values
-// are closed forms, or come from the exact solver. Long: behind scripts/test.sh --long.
+// Checks the coverage of 95 % confidence intervals, with 400 independent estimates of each case.
+// True values come from closed forms or the exact solver. Runs only with `scripts/test.sh --long`.
 #include <algorithm>
 #include <cmath>
 #include <functional>
@@ -12,88 +12,91 @@
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/files.hpp"
-#include "tests/studies/rare_events/by_branches.hpp"
+#include "tests/studies/rare_events/branches_only.hpp"
 #include "tests/support.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines::test::coverage_test {
 namespace {
 
-constexpr int kEstimates = 400;
+constexpr int kEstimateCount = 400;
 
-struct Exact {
+struct TrueValues {
   double unavailability;
   double outages_per_year;
-  double mean_length_s;  ///< expected downtime over expected outages
+  double mean_outage_s;  ///< expected downtime / expected number of outages
 };
 
-struct Coverage {
+struct CoverageCase {
   std::string name;
-  std::string text;
+  std::string yaml;
   Campaign campaign;
-  Exact exact;
-  double outages_expected;  ///< per estimate
+  TrueValues exact;
+  double expected_outages;  ///< in all runs of one estimate
 };
 
-std::string nodes(const std::string& count, const std::string& mode, const std::string& group) {
+std::string node_group_yaml(const std::string& count, const std::string& mode_keys,
+                            const std::string& group_keys) {
   return "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1.." + count +
-         "]: {kind: node, failures: {f: {" + mode +
-         "}}}\ngroups: {g: {policy: active_active, members: n-*" + group +
+         "]: {kind: node, failures: {f: {" + mode_keys +
+         "}}}\ngroups: {g: {policy: active_active, members: n-*" + group_keys +
          "}}\nservices: {s: {from: users, through: g}}\n";
 }
 
-Campaign of(std::uint64_t runs, bool steady) {
-  Campaign e;
-  e.runs = runs;
-  e.steady_state = steady;
-  return e;
+Campaign make_campaign(std::uint64_t runs, bool steady_state) {
+  Campaign campaign;
+  campaign.runs = runs;
+  campaign.steady_state = steady_state;
+  return campaign;
 }
 
-/// In steady state the expected downtime is U T and the expected number of outages f T.
-Exact steady(double unavailability, double per_hour) {
-  return {unavailability, per_hour * 8760, unavailability / per_hour * kHour_s};
+/// In steady state, a period T has expected downtime U T and f T expected outages.
+TrueValues steady_state_values(double unavailability, double outages_per_h) {
+  return {unavailability, outages_per_h * 8760, unavailability / outages_per_h * kHour_s};
 }
 
-std::vector<Coverage> cases() {
-  std::vector<Coverage> out;
+std::vector<CoverageCase> coverage_cases() {
+  std::vector<CoverageCase> out;
   {
-    // A node that is new at first, one year: transient means of the two-state chain.
+    // A node that starts new and runs for one year: transient means of the two-state chain.
     const double l = 1.0 / 1000, m = 1.0 / 4, t = 8760;
     const double down_h = l / (l + m) * (t - (1 - std::exp(-(l + m) * t)) / (l + m));
     const double outages = l * (t - down_h);
     out.push_back({"one_node_from_new",
-                   nodes("1", "mttf: 1000h, mttr: 4h", ""),
-                   of(100, false),
+                   node_group_yaml("1", "mttf: 1000h, mttr: 4h", ""),
+                   make_campaign(100, false),
                    {down_h / t, outages, down_h / outages * kHour_s},
                    100 * outages});
   }
   {
     const double up = 1000, down = 6;
-    out.push_back({"lognormal_repair_of_cv_2_5",
-                   nodes("1", "mttf: 1000h, time_to_repair: lognormal(mean=6h cv=2.5)", ""),
-                   of(400, true), steady(down / (up + down), 1 / (up + down)),
-                   400 * 8760 / (up + down)});
+    out.push_back(
+        {"lognormal_repair_of_cv_2_5",
+         node_group_yaml("1", "mttf: 1000h, time_to_repair: lognormal(mean=6h cv=2.5)", ""),
+         make_campaign(400, true), steady_state_values(down / (up + down), 1 / (up + down)),
+         400 * 8760 / (up + down)});
   }
   {
-    // A pair, an outage in about one run of eleven hundred.
+    // A redundant pair, with an outage in about one run in 1100.
     const double u = 5.0 / 10005, f = u * u * 2 / 5;
-    out.push_back({"rare_pair", nodes("2", "mttf: 10000h, mttr: 5h", ""), of(20'000, true),
-                   steady(u * u, f), 20'000 * f * 8760});
+    out.push_back({"rare_pair", node_group_yaml("2", "mttf: 10000h, mttr: 5h", ""),
+                   make_campaign(20'000, true), steady_state_values(u * u, f), 20'000 * f * 8760});
   }
   {
-    // 3 of 5, an outage in about one run of three hundred: down when three or more are.
+    // 3-out-of-5, down when three or more nodes are down. About one run in 300 has an outage.
     const double u = 10.0 / 2010, v = 1 - u, l = 1.0 / 2000;
     const double down = 10 * std::pow(u, 3) * v * v + 5 * std::pow(u, 4) * v + std::pow(u, 5);
     const double f = 10 * u * u * std::pow(v, 3) * 3 * l;
-    out.push_back({"rare_three_of_five", nodes("5", "mttf: 2000h, mttr: 10h", ", need: 3"),
-                   of(20'000, true), steady(down, f), 20'000 * f * 8760});
+    out.push_back({"rare_three_of_five",
+                   node_group_yaml("5", "mttf: 2000h, mttr: 10h", ", need: 3"),
+                   make_campaign(20'000, true), steady_state_values(down, f), 20'000 * f * 8760});
   }
   {
     const double u = 10.0 / 1010, f = u * u * 2 / 10;
-    Campaign e = of(10'000'000, true);
-    e.precision = 0.1;
-    out.push_back({"pair_stopped_by_precision", nodes("2", "mttf: 1000h, mttr: 10h", ""), e,
-                   steady(u * u, f), 400});
+    Campaign campaign = make_campaign(10'000'000, true);
+    campaign.precision = 0.1;
+    out.push_back({"pair_stopped_by_precision", node_group_yaml("2", "mttf: 1000h, mttr: 10h", ""),
+                   campaign, steady_state_values(u * u, f), 400});
   }
   {
     const double a = 8760.0 / 8762 * 1500 / 1501 * 4000 / 4006;
@@ -105,70 +108,70 @@ std::vector<Coverage> cases() {
                    "  c: {kind: node, failures: {f: {mttf: 4000h, mttr: 6h}}}\n"
                    "groups: {g: {policy: active_active, members: [a, b, c], need: 3}}\n"
                    "services: {s: {from: users, through: g}}\n",
-                   of(100, true), steady(1 - a, f), 100 * f * 8760});
+                   make_campaign(100, true), steady_state_values(1 - a, f), 100 * f * 8760});
   }
   return out;
 }
 
-class Covers : public testing::TestWithParam<Coverage> {};
+class IntervalCoverage : public testing::TestWithParam<CoverageCase> {};
 
-TEST_P(Covers, AsOftenAsItSays) {
-  const Coverage& c = GetParam();
-  const auto system = compile(topology_of(c.text));
-  int unavailability = 0, outages = 0, length = 0, with_length = 0;
-  double widest = 0.0;
-  for (int i = 0; i < kEstimates; ++i) {
-    Campaign e = c.campaign;
-    e.seed = 1000 + static_cast<std::uint64_t>(i);
-    const Outcome outcome = run_campaign(*system, e);
-    const ServiceEstimates s = estimate(*system, e, outcome).services[0];
-    const auto holds = [](const Estimate& x, double exact) {
+TEST_P(IntervalCoverage, IsCloseToTheConfidenceLevel) {
+  const CoverageCase& c = GetParam();
+  const auto system = compile(topology_from_yaml(c.yaml));
+  int unavailability_hits = 0, outage_rate_hits = 0, duration_hits = 0, duration_estimates = 0;
+  double max_width_ratio = 0.0;
+  for (int i = 0; i < kEstimateCount; ++i) {
+    Campaign campaign = c.campaign;
+    campaign.seed = 1000 + static_cast<std::uint64_t>(i);
+    const CampaignOutcome outcome = run_campaign(*system, campaign);
+    const ServiceEstimates s = estimate(*system, campaign, outcome).services[0];
+    const auto covers = [](const Estimate& x, double exact) {
       return x.low <= exact && exact <= x.high ? 1 : 0;
     };
-    unavailability += holds(s.unavailability, c.exact.unavailability);
-    outages += holds(s.outages_per_year, c.exact.outages_per_year);
-    if (s.outage_length_s) {
-      ++with_length;
-      length += holds(*s.outage_length_s, c.exact.mean_length_s);
+    unavailability_hits += covers(s.unavailability, c.exact.unavailability);
+    outage_rate_hits += covers(s.outages_per_year, c.exact.outages_per_year);
+    if (s.outage_duration_s) {
+      ++duration_estimates;
+      duration_hits += covers(*s.outage_duration_s, c.exact.mean_outage_s);
     }
-    // Garwood's exact Poisson interval for the count that was seen.
-    const double n = outcome.summary.services[0].counts.x;
+    // Garwood's exact Poisson interval for the observed number of outages.
+    const double n = outcome.summary.services[0].outage_counts.x;
     const double low = n > 0 ? boost::math::gamma_p_inv(n, 0.025) : 0.0;
     const double high = boost::math::gamma_p_inv(n + 1, 0.975);
     const double years = static_cast<double>(outcome.summary.runs);
-    widest =
-        std::max(widest, (s.outages_per_year.high - s.outages_per_year.low) * years / (high - low));
+    max_width_ratio = std::max(
+        max_width_ratio, (s.outages_per_year.high - s.outages_per_year.low) * years / (high - low));
   }
-  const auto check = [&](const char* what, int covered, int of) {
-    const double share = static_cast<double>(covered) / of;
-    RecordProperty(what, std::to_string(share));
-    std::printf("%s: %s covered in %d of %d (%.1f %%)\n", c.name.c_str(), what, covered, of,
+  const auto expect_coverage = [&](const char* metric, int covered, int total) {
+    const double share = static_cast<double>(covered) / total;
+    RecordProperty(metric, std::to_string(share));
+    std::printf("%s: %s covered in %d of %d (%.1f %%)\n", c.name.c_str(), metric, covered, total,
                 100 * share);
-    EXPECT_GE(share, 0.925) << what;
-    if (c.outages_expected >= 30) {
-      EXPECT_LE(share, 0.99) << what;
+    EXPECT_GE(share, 0.925) << metric;
+    if (c.expected_outages >= 30) {
+      EXPECT_LE(share, 0.99) << metric;
     }
   };
-  check("unavailability", unavailability, kEstimates);
-  check("outages", outages, kEstimates);
-  check("mean_outage_length", length, with_length);
-  EXPECT_GE(with_length, 0.99 * kEstimates);
-  if (c.outages_expected < 30) {
+  expect_coverage("unavailability", unavailability_hits, kEstimateCount);
+  expect_coverage("outages", outage_rate_hits, kEstimateCount);
+  expect_coverage("mean_outage_length", duration_hits, duration_estimates);
+  EXPECT_GE(duration_estimates, 0.99 * kEstimateCount);
+  if (c.expected_outages < 30) {
     std::printf("%s: at most %.2f times as wide as the exact Poisson interval\n", c.name.c_str(),
-                widest);
-    EXPECT_LE(widest, 2.0);
+                max_width_ratio);
+    EXPECT_LE(max_width_ratio, 2.0);
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Intervals, Covers, testing::ValuesIn(cases()),
+INSTANTIATE_TEST_SUITE_P(Intervals, IntervalCoverage, testing::ValuesIn(coverage_cases()),
                          [](const auto& test) { return test.param.name; });
 
-/// Good designs are down so seldom that a run of 10,000 years may hide half of the truth. Of 400
-/// such runs of each at most 8 % of the intervals may miss it without naming what was hardly seen.
-class Seldom : public testing::TestWithParam<std::string> {};
+/// Good designs fail so rarely that 10,000 simulated years may miss half of the true downtime. Of
+/// 400 confidence intervals, at most 8 % may miss the true value without a sampling warning.
+class UndersampledCoverage : public testing::TestWithParam<std::string> {};
 
-TEST_P(Seldom, IsMissedWithAWord) {
-  const Loaded loaded =
+TEST_P(UndersampledCoverage, MissesComeWithAWarning) {
+  const LoadResult loaded =
       GetParam() == "six-pairs"
           ? load_topology("six-pairs.yaml",
                           "nines: 1\ncomponents:\n  users: {kind: client}\n"
@@ -185,87 +188,90 @@ TEST_P(Seldom, IsMissedWithAWord) {
           : load_topology_file(library_path(GetParam()));
   ASSERT_TRUE(loaded.topology);
   const Topology& topology = *loaded.topology;
-  const auto system = compile(topology, Laws::memoryless);
-  struct Told {
+  const auto system = compile(topology, DistributionForm::memoryless);
+  struct Sample {
     Estimate unavailability;
-    bool names_some = false;
+    bool has_warning = false;
   };
-  std::vector<std::vector<Told>> told(system->services.size());
-  std::vector<double> truth(told.size(), 0.0);
-  for (int seed = 1; seed <= kEstimates; ++seed) {
-    Campaign e = campaign_for(topology);
-    e.seed = static_cast<std::uint64_t>(seed);
-    const Outcome outcome = run_campaign(*system, e);
-    Estimates estimates = estimate(*system, e, outcome);
-    note_seldom_seen(topology, *system, e, outcome.summary, estimates);
-    for (std::size_t s = 0; s < told.size(); ++s) {
-      const ServiceEstimates& ours = estimates.services[s];
-      told[s].push_back({ours.unavailability, !ours.seldom.empty()});
-      truth[s] += ours.unavailability.value / kEstimates;
+  std::vector<std::vector<Sample>> samples(system->services.size());
+  std::vector<double> true_value(samples.size(), 0.0);
+  for (int seed = 1; seed <= kEstimateCount; ++seed) {
+    Campaign campaign = default_campaign(topology);
+    campaign.seed = static_cast<std::uint64_t>(seed);
+    const CampaignOutcome outcome = run_campaign(*system, campaign);
+    Estimates estimates = estimate(*system, campaign, outcome);
+    warn_from_cut_sets(topology, *system, campaign, outcome.summary, estimates);
+    for (std::size_t s = 0; s < samples.size(); ++s) {
+      const ServiceEstimates& service = estimates.services[s];
+      samples[s].push_back({service.unavailability, !service.warnings.empty()});
+      true_value[s] += service.unavailability.value / kEstimateCount;
     }
   }
-  // What has too many states for the solver is held against the mean of all 400.
+  // If the model has too many states for the solver, the mean of all estimates is the reference.
   try {
-    ExactQuestion question;
-    question.most_states = 1'000'000;
-    question.interchangeable = interchangeable(topology, *system);
-    const nines::Exact exact = solve(*system, question);
-    for (std::size_t s = 0; s < truth.size(); ++s) truth[s] = exact.services[s].unavailability;
+    ExactRequest request;
+    request.max_states = 1'000'000;
+    request.interchangeable_sets = find_interchangeable(topology, *system);
+    const nines::ExactSolution exact = solve_exact(*system, request);
+    for (std::size_t s = 0; s < true_value.size(); ++s)
+      true_value[s] = exact.services[s].unavailability;
   } catch (const TooManyStates&) {
   }
-  for (std::size_t s = 0; s < told.size(); ++s) {
+  for (std::size_t s = 0; s < samples.size(); ++s) {
     int missed = 0;
-    int silent = 0;
-    for (const Told& each : told[s]) {
-      const Estimate& u = each.unavailability;
-      const bool misses = truth[s] < u.low || truth[s] > u.high;
-      missed += misses ? 1 : 0;
-      silent += misses && !each.names_some ? 1 : 0;
+    int missed_silently = 0;
+    for (const Sample& sample : samples[s]) {
+      const Estimate& u = sample.unavailability;
+      const bool is_miss = true_value[s] < u.low || true_value[s] > u.high;
+      missed += is_miss ? 1 : 0;
+      missed_silently += is_miss && !sample.has_warning ? 1 : 0;
     }
     std::printf("%s, %s, unavailable %.3g: %d of %d missed, %d without a word\n",
-                GetParam().c_str(), system->services[s].name.c_str(), truth[s], missed, kEstimates,
-                silent);
-    if (system->services[s].part_of) continue;
-    EXPECT_LE(silent, 8 * kEstimates / 100);
+                GetParam().c_str(), system->services[s].name.c_str(), true_value[s], missed,
+                kEstimateCount, missed_silently);
+    if (system->services[s].parent) continue;
+    EXPECT_LE(missed_silently, 8 * kEstimateCount / 100);
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Intervals, Seldom,
+INSTANTIATE_TEST_SUITE_P(Intervals, UndersampledCoverage,
                          testing::Values("haproxy-keepalived", "six-pairs", "kubernetes-deployment",
                                          "capacity-n-plus-2", "ceph-pools", "three-of-everything"),
                          test_name);
 
-/// Rare-event sampling that ends as soon as the downtime is known to 10 %, beside the chain.
-class Branches : public testing::TestWithParam<std::string> {};
+/// Compares rare-event sampling, stopped at 10 % precision, with the exact Markov solution.
+class RareEventCoverage : public testing::TestWithParam<std::string> {};
 
-TEST_P(Branches, CoverWhatTheChainSays) {
+TEST_P(RareEventCoverage, IntervalsCoverTheExactValue) {
   const Topology topology = *load_topology_file(library_path(GetParam())).topology;
-  const auto system = compile(topology, Laws::memoryless);
-  ExactQuestion question;
-  question.horizon_s = kYear_s;
-  const nines::Exact exact = solve(*system, question);
-  const ExactService& first = exact.services.front();
-  const double truth = first.horizon ? first.horizon->unavailability : first.unavailability;
-  int low = 0;
-  int high = 0;
-  for (int seed = 1; seed <= kEstimates; ++seed) {
-    Campaign e;
-    e.seed = static_cast<std::uint64_t>(seed);
-    e.precision = kKnown;
-    e.threads = 1;
-    const Estimate u = by_branches(topology, *system, e).services[0].unavailability;
-    low += u.high < truth ? 1 : 0;
-    high += u.low > truth ? 1 : 0;
+  const auto system = compile(topology, DistributionForm::memoryless);
+  ExactRequest request;
+  request.horizon_s = kYear_s;
+  const nines::ExactSolution exact = solve_exact(*system, request);
+  const ExactService& first_service = exact.services.front();
+  const double true_value =
+      first_service.horizon ? first_service.horizon->unavailability : first_service.unavailability;
+  int too_low = 0;
+  int too_high = 0;
+  for (int seed = 1; seed <= kEstimateCount; ++seed) {
+    Campaign campaign;
+    campaign.seed = static_cast<std::uint64_t>(seed);
+    campaign.precision = kDefaultPrecision;
+    campaign.threads = 1;
+    const Estimate u =
+        estimate_from_branches_only(topology, *system, campaign).services[0].unavailability;
+    too_low += u.high < true_value ? 1 : 0;
+    too_high += u.low > true_value ? 1 : 0;
   }
-  const double share = 1.0 - static_cast<double>(low + high) / kEstimates;
+  const double share = 1.0 - static_cast<double>(too_low + too_high) / kEstimateCount;
   std::printf("%s, unavailable %.3g: covered in %.1f %%, too low in %d, too high in %d of %d\n",
-              GetParam().c_str(), truth, 100 * share, low, high, kEstimates);
-  // 93 % within what 400 estimates may differ by chance.
+              GetParam().c_str(), true_value, 100 * share, too_low, too_high, kEstimateCount);
+  // The target is 93 % coverage, less the sampling error of 400 estimates.
   EXPECT_GE(share, 0.91);
   EXPECT_LE(share, 0.99);
 }
 
-INSTANTIATE_TEST_SUITE_P(Intervals, Branches,
+INSTANTIATE_TEST_SUITE_P(Intervals, RareEventCoverage,
                          testing::Values("active-active", "active-standby", "etcd-five",
                                          "glusterfs-replica", "haproxy-keepalived",
                                          "mongodb-replica-set", "n-plus-one-standby", "raid-6",

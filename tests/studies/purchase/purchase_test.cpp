@@ -1,34 +1,36 @@
-// Purchases beside arithmetic by hand, and what their reports say.
+// Tests purchase analyses against closed forms, and the wording of their reports.
 #include <cmath>
 #include <regex>
 
 #include "studies/report/purchase/purchase_html.hpp"
-#include "tests/studies/purchase/purchases.hpp"
+#include "tests/studies/purchase/purchase_fixtures.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::purchase_test {
 namespace {
 
-using cli::Language;
+using report::Language;
 
-Purchase bought(const std::string& study, const std::string& base, unsigned threads = 1) {
-  return plan_purchase(study_of(study, base), {.threads = threads});
+PurchaseAnalysis analyse(const std::string& study_yaml, const std::string& topology_yaml,
+                         unsigned threads = 1) {
+  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.threads = threads});
 }
 
-/// The words of a report, without marks and with plain blanks.
-std::string words_of(const Purchase& purchase, Language language = Language::english) {
+/// Returns the HTML report with its tags removed and its non-breaking spaces made ordinary.
+std::string report_as_text(const PurchaseAnalysis& purchase,
+                           report::Language language = report::Language::english) {
   std::string text;
-  bool in_mark = false;
-  for (const char c : cli::purchase_html(purchase, language, "")) {
-    if (c == '<') in_mark = true;
-    if (!in_mark) text += c;
-    if (c == '>') in_mark = false;
+  bool in_tag = false;
+  for (const char c : report::purchase_html(purchase, language, "")) {
+    if (c == '<') in_tag = true;
+    if (!in_tag) text += c;
+    if (c == '>') in_tag = false;
   }
   return std::regex_replace(text, std::regex("\u00a0"), " ");
 }
 
-/// Within five standard errors, of which the interval is two on each side.
-void expect_about(const Estimate& e, double exact) {
+/// Allows five standard errors. The confidence interval is taken to be four standard errors wide.
+void expect_near_exact(const Estimate& e, double exact) {
   const double error = (e.high - e.low) / 4;
   EXPECT_NEAR(e.value, exact, 5 * error);
   EXPECT_LT(error, 0.02 * exact);
@@ -36,57 +38,62 @@ void expect_about(const Estimate& e, double exact) {
 
 const std::string kFewRuns = "plan: {runs_at_most: 6400}\n";
 
-const double kOneFeed_h = 8760 * 4 / (4380.0 + 4);
-const double kTwoFeeds_h = kOneFeed_h * kOneFeed_h / 8760;
+const double kOneFeedDowntime_h = 8760 * 4 / (4380.0 + 4);
+const double kTwoFeedsDowntime_h = kOneFeedDowntime_h * kOneFeedDowntime_h / 8760;
 
-TEST(Purchase, OfASecondFeedPaysFromThePriceThatArithmeticGives) {
-  const Purchase purchase = bought(kFeeds + kFewRuns, rack("400"));
+TEST(Purchase, SecondFeedBreaksEvenAtTheCalculatedPrice) {
+  const PurchaseAnalysis purchase = analyse(kSecondFeedFactor + kFewRuns, rack_yaml("400"));
   ASSERT_EQ(purchase.chosen, 1U);
   EXPECT_EQ(purchase.runner_up, 0U);
-  EXPECT_EQ(purchase.wins_below, 0U);
-  const Candidate& one = purchase.designs[0];
-  const Candidate& two = purchase.designs[1];
-  EXPECT_NEAR(one.costs.paid(), 2000, 1e-6);
-  EXPECT_NEAR(two.costs.now, 2000, 1e-6);
-  EXPECT_NEAR(two.costs.run, 4000, 1e-6);
-  expect_about(one.costs.downtime, 2 * 400 * kOneFeed_h);
-  expect_about(one.break_even.value_or(Estimate{}), 2000 / (kOneFeed_h - kTwoFeeds_h));
-  ASSERT_EQ(two.years.size(), 2U);
-  EXPECT_NEAR(two.years[0].paid, 4000, 1e-6);
-  EXPECT_NEAR(two.years[1].paid, 2000, 1e-6);
-  // A calm year has no cut, or cuts of less than 5 min in all: each is so short once in 48 times.
-  const YearOdds odds = one.years.at(0).odds.value_or(YearOdds{});
-  EXPECT_NEAR(odds.calm.value, std::exp(-2.0) * (1 + 2.0 / 48), 0.016);
-  EXPECT_NEAR(odds.calm.value + odds.within.value + odds.above.value, 1.0, 1e-12);
+  EXPECT_EQ(purchase.winner_at_lower_price, 0U);
+  const CandidateDesign& one_feed = purchase.designs[0];
+  const CandidateDesign& two_feeds = purchase.designs[1];
+  EXPECT_NEAR(one_feed.costs.spending(), 2000, 1e-6);
+  EXPECT_NEAR(two_feeds.costs.upfront, 2000, 1e-6);
+  EXPECT_NEAR(two_feeds.costs.running, 4000, 1e-6);
+  expect_near_exact(one_feed.costs.downtime, 2 * 400 * kOneFeedDowntime_h);
+  expect_near_exact(one_feed.break_even_price.value_or(Estimate{}),
+                    2000 / (kOneFeedDowntime_h - kTwoFeedsDowntime_h));
+  ASSERT_EQ(two_feeds.years.size(), 2U);
+  EXPECT_NEAR(two_feeds.years[0].spending, 4000, 1e-6);
+  EXPECT_NEAR(two_feeds.years[1].spending, 2000, 1e-6);
+  // A quiet year has no power cut, or under 5 min of cuts in total. One cut in 48 is that short.
+  const YearProbabilities probabilities =
+      one_feed.years.at(0).probabilities.value_or(YearProbabilities{});
+  EXPECT_NEAR(probabilities.quiet.value, std::exp(-2.0) * (1 + 2.0 / 48), 0.016);
+  EXPECT_NEAR(probabilities.quiet.value + probabilities.within_budget.value +
+                  probabilities.over_budget.value,
+              1.0, 1e-12);
 
-  // With half as many cuts of the first feed the break-even is 500, above the price.
-  const Assumption& cuts = purchase.assumptions.at(0);
-  ASSERT_NE(purchase.first_change(cuts), nullptr);
-  EXPECT_EQ(purchase.first_change(cuts)->text, "1y");
-  EXPECT_EQ(purchase.first_change(cuts)->chosen, 0U);
+  // With half as many cuts of the first feed, break-even is 500 EUR/h, above the actual 400.
+  const InputAssumption& feed_mttf = purchase.assumptions.at(0);
+  ASSERT_NE(purchase.find_tipping_point(feed_mttf), nullptr);
+  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->value_text, "1y");
+  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->chosen, 0U);
 
-  const std::string text = words_of(purchase);
-  EXPECT_TRUE(says(text, "Buy second feed: new"));
-  EXPECT_TRUE(says(text, "No second feed: 4,000 EUR less to pay in two years, but 6,"));
-  EXPECT_TRUE(says(text, "time between failures, 0.5y. At 1y the choice is no second feed."));
-  EXPECT_TRUE(says(
+  const std::string text = report_as_text(purchase);
+  EXPECT_TRUE(has_text(text, "Buy second feed: new"));
+  EXPECT_TRUE(has_text(text, "No second feed: 4,000 EUR less to pay in two years, but 6,"));
+  EXPECT_TRUE(has_text(text, "time between failures, 0.5y. At 1y the choice is no second feed."));
+  EXPECT_TRUE(has_text(
       text,
       "4 figures for failures and repairs: 1 from own records, 1 guessed, 2 without a source."));
-  EXPECT_TRUE(says(text, "Approved as recommended"));
-  EXPECT_TRUE(says(words_of(purchase, Language::korean), "2년 동안 4,000유로 덜 내지만"));
+  EXPECT_TRUE(has_text(text, "Approved as recommended"));
+  EXPECT_TRUE(
+      has_text(report_as_text(purchase, report::Language::korean), "2년 동안 4,000유로 덜 내지만"));
 }
 
-TEST(Purchase, DoesNotPayForAFeedThatAChoiceLeavesUnused) {
-  const Purchase purchase =
-      bought("factors: {feeds: {choices: {one: {domains.rack.needs_any: [feed-a]}, two: {}}}}\n" +
-                 kFewRuns,
-             rack("40"));
+TEST(Purchase, DoesNotPayForAnUnusedFeed) {
+  const PurchaseAnalysis purchase =
+      analyse("factors: {feeds: {choices: {one: {domains.rack.needs_any: [feed-a]}, two: {}}}}\n" +
+                  kFewRuns,
+              rack_yaml("40"));
   ASSERT_EQ(purchase.chosen, 0U);
-  EXPECT_NEAR(purchase.designs[0].costs.paid(), 2000, 1e-6);
+  EXPECT_NEAR(purchase.designs[0].costs.spending(), 2000, 1e-6);
 }
 
-/// A practice needs power and a line. Its generator starts in 19 of 20 cuts, after 30 s.
-const std::string kPractice = R"(components:
+/// An office needs power and a network line. Its generator starts in 95 % of cuts, after 30 s.
+const std::string kOfficeYaml = R"(components:
   staff: {kind: client}
   grid: {kind: node, failures: {cut: {mttf: 0.5y, mttr: 3h}}}
   diesel: {kind: node, failures: {dead: {time_to_failure: never, mttr: 6h}}, cost: {buy: 5000 USD}}
@@ -101,196 +108,209 @@ objectives: {availability: 99.9 %}
 costs: {lifetime: 5y}
 )";
 
-TEST(Purchase, OfAGeneratorAndASecondLineCostsWhatTheirOutagesAddUpTo) {
+TEST(Purchase, GeneratorAndSecondLineCostsMatchTheSumOfOutages) {
   const std::string factors =
       "factors:\n  generator: {choices: {none: {components.diesel: none}, diesel: {}}}\n"
       "  second line: {choices: {none: {components.radio: none}, radio: {}}}\n";
-  const Purchase purchase = bought(factors + kFewRuns, kPractice, 0);
+  const PurchaseAnalysis purchase = analyse(factors + kFewRuns, kOfficeYaml, 0);
   ASSERT_EQ(purchase.chosen, 3U);
-  // The generator saves 6 h a year for 1,000 USD, the radio 5 h for 500: the generator goes first.
-  EXPECT_EQ(purchase.wins_below, 1U);
-  // A generator that does not start is repaired, or the grid returns: after 2 h on average.
+  // Per year the generator saves 6 h for 1,000 USD, and the radio link 5 h for 500 USD. As downtime
+  // gets cheaper, the generator is dropped first.
+  EXPECT_EQ(purchase.winner_at_lower_price, 1U);
+  // If the generator fails to start, its repair or the grid's return ends the outage: mean 2 h.
   const double with_generator_h = 2 * (30.0 / 3600 + 0.05 * 2);
-  const double without_h = 2 * 3;
-  const std::array down_h{without_h + 5, without_h, with_generator_h + 5, with_generator_h};
-  const std::array paid{5000.0, 7500.0, 10000.0, 12500.0};
-  for (std::size_t d = 0; d < paid.size(); ++d) {
-    EXPECT_NEAR(purchase.designs[d].costs.paid(), paid.at(d), 1e-6);
-    expect_about(purchase.designs[d].costs.all, paid.at(d) + 5 * 1000 * down_h.at(d));
+  const double without_generator_h = 2 * 3;
+  const std::array down_h{without_generator_h + 5, without_generator_h, with_generator_h + 5,
+                          with_generator_h};
+  const std::array spending{5000.0, 7500.0, 10000.0, 12500.0};
+  for (std::size_t d = 0; d < spending.size(); ++d) {
+    EXPECT_NEAR(purchase.designs[d].costs.spending(), spending.at(d), 1e-6);
+    expect_near_exact(purchase.designs[d].costs.total, spending.at(d) + 5 * 1000 * down_h.at(d));
   }
-  EXPECT_TRUE(
-      says(words_of(purchase), "Second line radio alone: 5,000 USD less to pay in five years"));
+  EXPECT_TRUE(has_text(report_as_text(purchase),
+                       "Second line radio alone: 5,000 USD less to pay in five years"));
 }
 
-TEST(Purchase, OfOneDesignSaysWhatWouldHelpMost) {
-  const std::string text = words_of(bought(
+TEST(Purchase, SingleDesignReportNamesTheBestImprovements) {
+  const std::string text = report_as_text(analyse(
       "factors: {all: {choices: {today: {components.diesel: none, components.radio: none}}}}\n" +
           kFewRuns,
-      kPractice));
-  EXPECT_TRUE(
-      says(text, "Without failure of grid: down 5 h a year, within the allowance. That saves "));
-  EXPECT_TRUE(says(text, "Without failure of cable: down 6 h a year"));
+      kOfficeYaml));
+  EXPECT_TRUE(has_text(
+      text, "Without failure of grid: down 5 h a year, within the allowance. That saves "));
+  EXPECT_TRUE(has_text(text, "Without failure of cable: down 6 h a year"));
 }
 
 TEST(Purchase, IsTheSameOnAnyNumberOfThreads) {
-  const std::string study = kFeeds + "plan: {runs_at_most: 1280}\n";
-  EXPECT_EQ(words_of(bought(study, rack("900"), 1)), words_of(bought(study, rack("900"), 3)));
+  const std::string study_yaml = kSecondFeedFactor + "plan: {runs_at_most: 1280}\n";
+  EXPECT_EQ(report_as_text(analyse(study_yaml, rack_yaml("900"), 1)),
+            report_as_text(analyse(study_yaml, rack_yaml("900"), 3)));
 }
 
-TEST(Purchase, SaysWhatMoreMoneyBuysWhereDowntimeHasNoPrice) {
-  const std::string text = words_of(bought(kFeeds + kFewRuns, rack("")));
-  EXPECT_TRUE(says(text, "Buy nothing"));
-  EXPECT_TRUE(says(text, "downtime has no price here"));
-  EXPECT_TRUE(says(text, "That pays if an hour down costs more than 2"));
+TEST(Purchase, ReportsTheBreakEvenPriceIfDowntimeIsUnpriced) {
+  const std::string text = report_as_text(analyse(kSecondFeedFactor + kFewRuns, rack_yaml("")));
+  EXPECT_TRUE(has_text(text, "Buy nothing"));
+  EXPECT_TRUE(has_text(text, "downtime has no price here"));
+  EXPECT_TRUE(has_text(text, "That pays if an hour down costs more than 2"));
 }
 
-TEST(Purchase, CountsCostsWithinTheToleranceOfAYearAsEqual) {
-  const Purchase purchase =
-      bought(kFeeds + "plan: {runs_at_most: 6400, cost_tolerance: 300 EUR/y}\n", rack("270"));
+TEST(Purchase, TreatsYearlyCostsWithinTheToleranceAsEqual) {
+  const PurchaseAnalysis purchase =
+      analyse(kSecondFeedFactor + "plan: {runs_at_most: 6400, cost_tolerance: 300 EUR/y}\n",
+              rack_yaml("270"));
   EXPECT_NEAR(purchase.cost_tolerance, 300, 1e-9);
-  EXPECT_TRUE(says(words_of(purchase), "It costs about as much as"));
+  EXPECT_TRUE(has_text(report_as_text(purchase), "It costs about as much as"));
 }
 
-TEST(Purchase, IsNotToBeSignedWithoutAnAnswer) {
-  const std::string none =
-      words_of(bought(kFeeds + kFewRuns + "objectives: {outages_per_year: 0.0001}\n", rack("400")));
-  EXPECT_TRUE(says(none, "None of the 2 designs is enough"));
-  EXPECT_TRUE(says(none, "misses the objective for interruptions a year"));
-  EXPECT_FALSE(says(none, "Signature"));
+TEST(Purchase, ReportHasNoSignatureLineWithoutAConclusiveChoice) {
+  const std::string infeasible_text = report_as_text(analyse(
+      kSecondFeedFactor + kFewRuns + "objectives: {outages_per_year: 0.0001}\n", rack_yaml("400")));
+  EXPECT_TRUE(has_text(infeasible_text, "None of the 2 designs is enough"));
+  EXPECT_TRUE(has_text(infeasible_text, "misses the objective for interruptions a year"));
+  EXPECT_FALSE(has_text(infeasible_text, "Signature"));
 
-  const std::string level = words_of(
-      bought(kFeeds + "plan: {runs_at_most: 1280, cost_tolerance: 1 EUR/y}\n", rack("250.5")));
-  EXPECT_TRUE(says(level, "Not decided yet"));
-  EXPECT_TRUE(says(level, "Two of the 2 designs are still in question."));
-  EXPECT_FALSE(says(level, "Signature"));
+  const std::string near_tie_text = report_as_text(
+      analyse(kSecondFeedFactor + "plan: {runs_at_most: 1280, cost_tolerance: 1 EUR/y}\n",
+              rack_yaml("250.5")));
+  EXPECT_TRUE(has_text(near_tie_text, "Not decided yet"));
+  EXPECT_TRUE(has_text(near_tie_text, "Two of the 2 designs are still in question."));
+  EXPECT_FALSE(has_text(near_tie_text, "Signature"));
 
-  const std::atomic<bool> at_once = true;
-  const Purchase stopped = plan_purchase(study_of(kFeeds, rack("400")), {1, &at_once});
-  EXPECT_TRUE(says(words_of(stopped), "Not decided yet"));
+  const std::atomic<bool> already_interrupted = true;
+  const PurchaseAnalysis interrupted = analyse_purchase(
+      load_inline_study(kSecondFeedFactor, rack_yaml("400")), {1, &already_interrupted});
+  EXPECT_TRUE(has_text(report_as_text(interrupted), "Not decided yet"));
 }
 
-/// A plan errs as seldom as its confidence says, so the wrong choice is put in here.
-TEST(Purchase, IsUndecidedWhereFurtherRunsContradictThePlan) {
-  Purchase purchase = bought(kFeeds + "plan: {runs_at_most: 1280}\n", rack("900"));
-  ASSERT_TRUE(purchase.sure && purchase.chosen == 1U);
-  purchase.chosen = purchase.lead = 0;
+/// A plan rarely chooses the wrong design, so the test substitutes a wrong choice.
+TEST(Purchase, IsInconclusiveIfFurtherRunsContradictThePlan) {
+  PurchaseAnalysis purchase =
+      analyse(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("900"));
+  ASSERT_TRUE(purchase.is_conclusive && purchase.chosen == 1U);
+  purchase.chosen = purchase.best_design = 0;
   compare_candidates(purchase, {.threads = 1});
-  EXPECT_FALSE(purchase.sure);
+  EXPECT_FALSE(purchase.is_conclusive);
 }
 
-TEST(Purchase, OfOneDesignSaysWhetherItMeetsItsObjective) {
-  const std::string study = "plan: {runs_at_most: 1280}\n";
-  const std::string text = words_of(bought(study, rack("400")));
-  EXPECT_TRUE(says(text, "Meets 99.8 %: down "));
-  EXPECT_TRUE(says(text, "Accepted as it is"));
+TEST(Purchase, SingleDesignReportSaysWhetherTheObjectiveIsMet) {
+  const std::string study_yaml = "plan: {runs_at_most: 1280}\n";
+  const std::string text = report_as_text(analyse(study_yaml, rack_yaml("400")));
+  EXPECT_TRUE(has_text(text, "Meets 99.8 %: down "));
+  EXPECT_TRUE(has_text(text, "Accepted as it is"));
   EXPECT_TRUE(
-      says(words_of(bought(study, rack("400", "objectives: {availability: 99.999999 %}\n"))),
-           "Misses 99.999999 %: down "));
+      has_text(report_as_text(analyse(
+                   study_yaml, rack_yaml("400", "objectives: {availability: 99.999999 %}\n"))),
+               "Misses 99.999999 %: down "));
 }
 
-TEST(Purchase, NamesTheLimitOfAnObjectiveInServiceHours) {
-  const Purchase purchase = bought(
-      kFeeds + kFewRuns,
-      rack("1", "objectives: {availability: 99.95 %, service_hours: {hours: 09:00-17:00}}\n"));
-  const std::string text = words_of(purchase);
-  EXPECT_TRUE(says(text, "availability in service hours (at least 99.95 %)"));
-  EXPECT_TRUE(says(text, "Hours outside the service hours cost as much."));
-  EXPECT_FALSE(says(words_of(purchase, Language::korean), "service hours"));
+TEST(Purchase, ReportStatesTheServiceHoursObjective) {
+  const PurchaseAnalysis purchase = analyse(
+      kSecondFeedFactor + kFewRuns,
+      rack_yaml("1", "objectives: {availability: 99.95 %, service_hours: {hours: 09:00-17:00}}\n"));
+  const std::string text = report_as_text(purchase);
+  EXPECT_TRUE(has_text(text, "availability in service hours (at least 99.95 %)"));
+  EXPECT_TRUE(has_text(text, "Hours outside the service hours cost as much."));
+  EXPECT_FALSE(has_text(report_as_text(purchase, report::Language::korean), "service hours"));
 }
 
-/// Cuts come at any hour, so 8 of 24 hours of them have a price. Two feeds fail so seldom that runs
-/// with copies tell their downtime.
-TEST(Purchase, PricesDowntimeInTheServiceHoursAlone) {
-  std::string base = rack("900", "objectives: {service_hours: {hours: 09:00-17:00}}\n");
-  base.insert(base.find("downtime_cost"), "downtime_cost_in: service_hours, ");
-  const Purchase purchase = bought(kFeeds + kFewRuns, base);
+/// Power cuts occur at any hour, so 8/24 of their downtime is priced. The downtime with two feeds
+/// is estimated by rare-event sampling.
+TEST(Purchase, PricesDowntimeOnlyInServiceHours) {
+  std::string topology_yaml =
+      rack_yaml("900", "objectives: {service_hours: {hours: 09:00-17:00}}\n");
+  topology_yaml.insert(topology_yaml.find("downtime_cost"), "downtime_cost_in: service_hours, ");
+  const PurchaseAnalysis purchase = analyse(kSecondFeedFactor + kFewRuns, topology_yaml);
   ASSERT_EQ(purchase.chosen, 1U);
-  const Candidate& one = purchase.designs[0];
-  expect_about(one.down_s, 3600 * kOneFeed_h);
-  expect_about(one.costs.downtime, 2 * 900 * kOneFeed_h / 3);
-  expect_about(one.break_even.value_or(Estimate{}), 3 * 2000 / (kOneFeed_h - kTwoFeeds_h));
-  const Estimate& seldom = purchase.designs[1].costs.downtime;
-  EXPECT_NEAR(seldom.value, 2 * 900 * kTwoFeeds_h / 3, 1.25 * (seldom.high - seldom.low));
-  EXPECT_LT(seldom.high, 2 * 900 * kTwoFeeds_h / 2);
-  const std::string text = words_of(purchase);
-  EXPECT_TRUE(
-      says(text, "900 EUR in the service hours (mon-sun 09:00-17:00), and nothing outside them."));
-  EXPECT_TRUE(says(text, "No objective was set."));
+  const CandidateDesign& one_feed = purchase.designs[0];
+  expect_near_exact(one_feed.downtime_per_year_s, 3600 * kOneFeedDowntime_h);
+  expect_near_exact(one_feed.costs.downtime, 2 * 900 * kOneFeedDowntime_h / 3);
+  expect_near_exact(one_feed.break_even_price.value_or(Estimate{}),
+                    3 * 2000 / (kOneFeedDowntime_h - kTwoFeedsDowntime_h));
+  const Estimate& rare_downtime_cost = purchase.designs[1].costs.downtime;
+  EXPECT_NEAR(rare_downtime_cost.value, 2 * 900 * kTwoFeedsDowntime_h / 3,
+              1.25 * (rare_downtime_cost.high - rare_downtime_cost.low));
+  EXPECT_LT(rare_downtime_cost.high, 2 * 900 * kTwoFeedsDowntime_h / 2);
+  const std::string text = report_as_text(purchase);
+  EXPECT_TRUE(has_text(
+      text, "900 EUR in the service hours (mon-sun 09:00-17:00), and nothing outside them."));
+  EXPECT_TRUE(has_text(text, "No objective was set."));
 }
 
-TEST(Purchase, EscapesWhatUsersWrite) {
-  const Purchase purchase = bought(
+TEST(Purchase, ReportEscapesUserText) {
+  const PurchaseAnalysis purchase = analyse(
       "title: <script>a</script>\nfactors: {<script>: {choices: {<script> b: {domains.feed-b: "
       "none}, <script> c: {}}}}\nplan: {runs_at_most: 1280}\n",
-      "source: <script>\n" + rack("900"));
-  const std::string html = cli::purchase_html(purchase, Language::english, "<script>");
-  EXPECT_FALSE(says(html, "<script"));
-  EXPECT_FALSE(says(html, "http"));
-  EXPECT_TRUE(says(html, "&lt;script&gt; c"));
+      "source: <script>\n" + rack_yaml("900"));
+  const std::string html = report::purchase_html(purchase, report::Language::english, "<script>");
+  EXPECT_FALSE(has_text(html, "<script"));
+  EXPECT_FALSE(has_text(html, "http"));
+  EXPECT_TRUE(has_text(html, "&lt;script&gt; c"));
 }
 
-std::string cluster(const std::string& cost, const std::string& failures,
-                    const std::string& group) {
+std::string cluster_yaml(const std::string& cost_keys, const std::string& failures,
+                         const std::string& group_keys) {
   return "components:\n  staff: {kind: client}\n  host-[1..9]: {kind: node, capacity: 10/s, " +
-         failures + "cost: {buy: 1000 USD" + cost +
-         "}}\ngroups: {hosts: {policy: active_active, members: host-*" + group +
+         failures + "cost: {buy: 1000 USD" + cost_keys +
+         "}}\ngroups: {hosts: {policy: active_active, members: host-*" + group_keys +
          "}}\nservices: {guests: {from: staff, through: hosts, workload: {reads: 33/s, unit: "
          "guests}, growth: 2 %, serves_at_least: 100 %}}\nobjectives: {availability: 99.5 %}\n"
          "costs: {lifetime: 3y}\n";
 }
 
-TEST(Purchase, ForAGrowingLoadFollowsTheBinomialSumYearByYear) {
-  const Purchase purchase =
-      bought("factors: {hosts: {count: \"host-[1..9]\", values: [6, 7, 8]}}\n" + kFewRuns,
-             cluster(", owned: 4", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""));
+TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
+  const PurchaseAnalysis purchase =
+      analyse("factors: {hosts: {count: \"host-[1..9]\", values: [6, 7, 8]}}\n" + kFewRuns,
+              cluster_yaml(", owned: 4", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""));
   ASSERT_EQ(purchase.chosen, 1U);
-  const Candidate& seven = purchase.designs[1];
-  EXPECT_NEAR(seven.costs.now, 3000, 1e-6);
-  ASSERT_EQ(seven.years.size(), 3U);
-  const double down = 12 / (8760.0 + 12);
-  double third_s = 0.0;
+  const CandidateDesign& seven_hosts = purchase.designs[1];
+  EXPECT_NEAR(seven_hosts.costs.upfront, 3000, 1e-6);
+  ASSERT_EQ(seven_hosts.years.size(), 3U);
+  const double host_unavailability = 12 / (8760.0 + 12);
+  double third_year_downtime_s = 0.0;
   for (int month = 24; month < 36; ++month) {
     const bool needs_all = 33 * std::pow(1.02, month) > 60;
-    const double too_few =
-        1 - std::pow(1 - down, 7) - (needs_all ? 0 : 7 * down * std::pow(1 - down, 6));
-    third_s += too_few * kYear_s / 12;
+    const double shortage_probability =
+        1 - std::pow(1 - host_unavailability, 7) -
+        (needs_all ? 0 : 7 * host_unavailability * std::pow(1 - host_unavailability, 6));
+    third_year_downtime_s += shortage_probability * kYear_s / 12;
   }
-  expect_about(seven.years[2].down_s, third_s);
-  EXPECT_LT(seven.years[0].down_s.value, 60);
-  const std::string text = words_of(purchase);
-  EXPECT_TRUE(says(text, "Buy 7 hosts"));
+  expect_near_exact(seven_hosts.years[2].downtime_s, third_year_downtime_s);
+  EXPECT_LT(seven_hosts.years[0].downtime_s.value, 60);
+  const std::string text = report_as_text(purchase);
+  EXPECT_TRUE(has_text(text, "Buy 7 hosts"));
   EXPECT_TRUE(
-      says(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
-  EXPECT_TRUE(says(text, "From month 39 on"));
-  // Six hosts carry 60 guests, and there are more from month 32 on: five months.
+      has_text(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
+  EXPECT_TRUE(has_text(text, "From month 39 on"));
+  // Six hosts carry 60 guests. The load exceeds that from month 32 on, which is five months.
   EXPECT_TRUE(
       std::regex_search(text, std::regex("6 hosts: .* overloaded for 15. days of year three")));
-  // 41 guests in the twelfth month: five hosts carry them, and need all five for two months only.
-  EXPECT_TRUE(says(text, "first day for three years. For the first year alone 5 hosts would do"));
-  EXPECT_TRUE(says(text, "failure of any one of the 7 in hosts"));
-  EXPECT_TRUE(says(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
+  // In month 12 there are 41 guests. Five hosts suffice, and all five are needed for only 2 months.
+  EXPECT_TRUE(
+      has_text(text, "first day for three years. For the first year alone 5 hosts would do"));
+  EXPECT_TRUE(has_text(text, "failure of any one of the 7 in hosts"));
+  EXPECT_TRUE(has_text(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
 }
 
-TEST(Purchase, PaysForMembersWhenTheyFirstCome) {
-  // At 80 % each: 33/s takes five hosts, and 41/s, 52/s and 66/s at the ends of the years six,
-  // seven and nine.
-  const Purchase purchase =
-      bought("plan: {runs_at_most: 1280}\n",
-             cluster("", "", ", scaling: {least: 5, target: 80 %, start: 1d, up_tolerance: 0 %}"));
-  const Candidate& only = purchase.designs.at(0);
-  EXPECT_NEAR(only.costs.now, 5000, 1e-6);
-  EXPECT_NEAR(only.costs.buy, 9000, 1e-6);
-  EXPECT_NEAR(only.costs.run, 0, 1e-6);
-  ASSERT_EQ(only.years.size(), 3U);
-  EXPECT_NEAR(only.years[0].paid, 6000, 1e-6);
-  EXPECT_NEAR(only.years[1].paid, 1000, 1e-6);
-  EXPECT_NEAR(only.years[2].paid, 2000, 1e-6);
+TEST(Purchase, PaysForMembersWhenTheyAreFirstNeeded) {
+  // At 80 % utilisation the initial 33/s needs five hosts. The year-end loads of 41/s, 52/s and
+  // 66/s need six, seven and nine.
+  const PurchaseAnalysis purchase = analyse(
+      "plan: {runs_at_most: 1280}\n",
+      cluster_yaml("", "", ", scaling: {least: 5, target: 80 %, start: 1d, up_tolerance: 0 %}"));
+  const CandidateDesign& design = purchase.designs.at(0);
+  EXPECT_NEAR(design.costs.upfront, 5000, 1e-6);
+  EXPECT_NEAR(design.costs.capital, 9000, 1e-6);
+  EXPECT_NEAR(design.costs.running, 0, 1e-6);
+  ASSERT_EQ(design.years.size(), 3U);
+  EXPECT_NEAR(design.years[0].spending, 6000, 1e-6);
+  EXPECT_NEAR(design.years[1].spending, 1000, 1e-6);
+  EXPECT_NEAR(design.years[2].spending, 2000, 1e-6);
 }
 
-/// The load is 41 guests at the end of the first year, 52 of the second and 66 of the third.
-TEST(Purchase, InStagesPaysLaterAndIsDownAsTheBinomialSumSays) {
-  const Purchase purchase =
-      bought(R"(factors:
+/// The load is 41, 52 and 66 guests at the end of the first, second and third year.
+TEST(Purchase, StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
+  const PurchaseAnalysis purchase = analyse(
+      R"(factors:
   bought:
     choices:
       at once: {groups.hosts.scaling: none}
@@ -298,73 +318,76 @@ TEST(Purchase, InStagesPaysLaterAndIsDownAsTheBinomialSumSays) {
       too late: {groups.hosts.scaling.stages.third.at: 33month}
   hosts: {count: "host-[1..9]", values: [7]}
 )" + kFewRuns,
-             cluster(", run: 100 USD/y", "failures: {dead: {mttf: 1y, mttr: 12h}}, ",
-                     ", scaling: {by: schedule, least: 5, start: 0s, stages: {second: {at: 1y, "
-                     "least: 6}, third: {at: 2y}}}"));
+      cluster_yaml(", run: 100 USD/y", "failures: {dead: {mttf: 1y, mttr: 12h}}, ",
+                   ", scaling: {by: schedule, least: 5, start: 0s, stages: {second: {at: 1y, "
+                   "least: 6}, third: {at: 2y}}}"));
   ASSERT_EQ(purchase.chosen, 1U);
-  EXPECT_EQ(purchase.designs[2].fitness, Fitness::misses);
-  const Candidate& staged = purchase.designs[1];
-  EXPECT_NEAR(staged.costs.now, 5000, 1e-6);
-  EXPECT_NEAR(purchase.designs[0].costs.paid() - staged.costs.paid(), 300, 1e-6);
+  EXPECT_EQ(purchase.designs[2].compliance, Compliance::misses);
+  const CandidateDesign& staged = purchase.designs[1];
+  EXPECT_NEAR(staged.costs.upfront, 5000, 1e-6);
+  EXPECT_NEAR(purchase.designs[0].costs.spending() - staged.costs.spending(), 300, 1e-6);
   ASSERT_EQ(staged.years.size(), 3U);
-  const std::array paid{5500.0, 1600.0, 1700.0};
-  const double down = 12 / (8760.0 + 12);
-  for (std::size_t year = 0; year < paid.size(); ++year) {
-    EXPECT_NEAR(staged.years[year].paid, paid.at(year), 1e-3);
+  const std::array spending{5500.0, 1600.0, 1700.0};
+  const double host_unavailability = 12 / (8760.0 + 12);
+  for (std::size_t year = 0; year < spending.size(); ++year) {
+    EXPECT_NEAR(staged.years[year].spending, spending.at(year), 1e-3);
     const double hosts = 5.0 + static_cast<double>(year);
     double down_s = 0.0;
     for (int month = 0; month < 12; ++month) {
       const double spare = hosts - std::ceil(3.3 * std::pow(1.02, 12 * (hosts - 5) + month));
-      const double one_down = hosts * down * std::pow(1 - down, hosts - 1);
-      down_s += (1 - std::pow(1 - down, hosts) - (spare > 0 ? one_down : 0)) * kYear_s / 12;
+      const double one_down =
+          hosts * host_unavailability * std::pow(1 - host_unavailability, hosts - 1);
+      down_s += (1 - std::pow(1 - host_unavailability, hosts) - (spare > 0 ? one_down : 0)) *
+                kYear_s / 12;
     }
-    expect_about(staged.years[year].down_s, down_s);
+    expect_near_exact(staged.years[year].downtime_s, down_s);
   }
-  const std::string text = words_of(purchase);
+  const std::string text = report_as_text(purchase);
   EXPECT_TRUE(
-      says(text, "Orders for hosts: 5 now, 1 more after one year, 1 more after two years."));
-  EXPECT_TRUE(says(text, "the design carries 70 guests"));
-  EXPECT_TRUE(says(text, "at once, 7 hosts: 300 USD more to pay in three years"));
+      has_text(text, "Orders for hosts: 5 now, 1 more after one year, 1 more after two years."));
+  EXPECT_TRUE(has_text(text, "the design carries 70 guests"));
+  EXPECT_TRUE(has_text(text, "at once, 7 hosts: 300 USD more to pay in three years"));
 }
 
-TEST(Purchase, TellsOnlyTheOrdersThatArePlaced) {
-  const auto words = [](const std::string& study, const std::string& stages) {
-    return words_of(bought(
-        "factors:\n  hosts: {count: \"host-[1..9]\", values: [7, 8]}\n" + study +
+TEST(Purchase, ReportListsOnlyOrdersThatArePlaced) {
+  const auto report_for = [](const std::string& study_yaml, const std::string& stages) {
+    return report_as_text(analyse(
+        "factors:\n  hosts: {count: \"host-[1..9]\", values: [7, 8]}\n" + study_yaml +
             "plan: {runs_at_most: 1280}\n",
-        cluster("", "",
-                ", scaling: {by: schedule, least: 5, start: 0s, stages: {" + stages + "}}")));
+        cluster_yaml("", "",
+                     ", scaling: {by: schedule, least: 5, start: 0s, stages: {" + stages + "}}")));
   };
-  // With seven hosts the last stage has none left to order.
-  const std::string text = words("", "second: {at: 1y, least: 7}, rest: {at: 2y}");
-  EXPECT_TRUE(says(text, "Buy 7 hosts"));
-  EXPECT_TRUE(says(text, "Orders for hosts: 5 now, 2 more after one year."));
-  const std::string late = words(
+  // With seven hosts, the last stage has nothing left to order.
+  const std::string text = report_for("", "second: {at: 1y, least: 7}, rest: {at: 2y}");
+  EXPECT_TRUE(has_text(text, "Buy 7 hosts"));
+  EXPECT_TRUE(has_text(text, "Orders for hosts: 5 now, 2 more after one year."));
+  const std::string late_order_text = report_for(
       "  bought: {choices: {late: {}, at once: {groups.hosts.scaling.stages: none, "
       "groups.hosts.scaling.least: 7}}}\n",
       "rest: {at: 30month}");
-  EXPECT_TRUE(says(late, "Buy: 7 hosts, bought at once"));
-  EXPECT_FALSE(says(late, "was not compared"));
+  EXPECT_TRUE(has_text(late_order_text, "Buy: 7 hosts, bought at once"));
+  EXPECT_FALSE(has_text(late_order_text, "was not compared"));
 }
 
-TEST(Purchase, KeepsWhatIsOwnedWhenItIsWrittenOut) {
-  const Loaded loaded = load_topology("a.yaml", "nines: 1\n" + cluster(", owned: 4", "", ""), {});
+TEST(Purchase, OwnedCountSurvivesAYamlRoundTrip) {
+  const LoadResult loaded =
+      load_topology("a.yaml", "nines: 1\n" + cluster_yaml(", owned: 4", "", ""), {});
   ASSERT_TRUE(loaded.topology);
-  const Loaded again = load_topology("b.yaml", write_yaml(*loaded.topology), {});
-  ASSERT_TRUE(again.topology) << render(again.diagnostics, again.source);
-  EXPECT_EQ(again.topology->input_hash, loaded.topology->input_hash);
-  EXPECT_NEAR(again.topology->system().costs.capital_per_s * 3 * kYear_s, 5000, 1e-6);
+  const LoadResult reloaded = load_topology("b.yaml", write_yaml(*loaded.topology), {});
+  ASSERT_TRUE(reloaded.topology) << format_diagnostics(reloaded.errors, reloaded.source);
+  EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
+  EXPECT_NEAR(reloaded.topology->system().costs.capital_per_s * 3 * kYear_s, 5000, 1e-6);
 }
 
 TEST(Purchase, PricesContractsSparesAndFailedRequests) {
-  const Purchase purchase = bought(R"(factors:
+  const PurchaseAnalysis purchase = analyse(R"(factors:
   support:
     choices:
       next day: {}
       four hours: {crews.vendor.response: 4h, crews.vendor.cost: {run: 9000 EUR/y}}
       own spares: {crews.vendor: {spares: 3, resupply: 1d, cost: {spare: 700 EUR}}}
 )" + kFewRuns,
-                                   R"(components:
+                                            R"(components:
   users: {kind: client}
   db: {kind: node, failures: {board: {mttf: 1y, time_to_repair: 1h, repair: {crew: vendor}}}}
 groups: {store: {policy: active_active, members: db}}
@@ -380,25 +403,25 @@ objectives: {availability: 99 %}
 costs: {lifetime: 4y}
 )");
   ASSERT_EQ(purchase.chosen, 2U);
-  EXPECT_NEAR(purchase.designs[2].costs.now, 2100, 1e-6);
-  EXPECT_NEAR(purchase.designs[1].costs.run, 36000, 1e-6);
+  EXPECT_NEAR(purchase.designs[2].costs.upfront, 2100, 1e-6);
+  EXPECT_NEAR(purchase.designs[1].costs.running, 36000, 1e-6);
   const LifetimeCosts& next_day = purchase.designs[0].costs;
-  const double hours = 4 * 8760 * 25 / (8760.0 + 25);
-  expect_about(next_day.downtime, 28 * hours);
-  expect_about(next_day.failed_requests, 72 * hours);
-  expect_about(next_day.all, 2000 + 100 * hours);
-  EXPECT_TRUE(says(words_of(purchase), "lost by downtime and failed requests"));
+  const double downtime_h = 4 * 8760 * 25 / (8760.0 + 25);
+  expect_near_exact(next_day.downtime, 28 * downtime_h);
+  expect_near_exact(next_day.failed_requests, 72 * downtime_h);
+  expect_near_exact(next_day.total, 2000 + 100 * downtime_h);
+  EXPECT_TRUE(has_text(report_as_text(purchase), "lost by downtime and failed requests"));
 }
 
-TEST(Purchase, OfServersAtOneOfTwoSitesCostsWhatTheBinomialSumGives) {
-  const Purchase purchase = bought(R"(factors:
+TEST(Purchase, ServerCountAndSiteCostsMatchTheBinomialSum) {
+  const PurchaseAnalysis purchase = analyse(R"(factors:
   servers: {count: "web-[1..3]", values: [3, 4, 5]}
   site:
     choices:
       town: {}
       campus: {domains.room: {failures: {power: {mttf: 4y, mttr: 2h}}, cost: {run: 9000 EUR/y}}}
 )" + kFewRuns,
-                                   R"(domains:
+                                            R"(domains:
   room: {failures: {power: {mttf: 1y, mttr: 2h}}, cost: {run: 5000 EUR/y}}
 components:
   users: {kind: client}
@@ -413,17 +436,20 @@ services: {shop: {from: users, through: web, workload: {reads: 140/s}, downtime_
 objectives: {availability: 99.9 %}
 costs: {lifetime: 5y}
 )");
-  ASSERT_EQ(purchase.chosen, 2U);  // four in town
-  const double down = 20 / (8760.0 + 20);
-  const double three_of_four = std::pow(1 - down, 4) + 4 * down * std::pow(1 - down, 3);
-  const double hours = 5 * 8760 * (1 - three_of_four * 8760 / 8762);
+  ASSERT_EQ(purchase.chosen, 2U);  // four servers at the `town` site
+  const double host_unavailability = 20 / (8760.0 + 20);
+  const double three_of_four = std::pow(1 - host_unavailability, 4) +
+                               4 * host_unavailability * std::pow(1 - host_unavailability, 3);
+  const double downtime_h = 5 * 8760 * (1 - three_of_four * 8760 / 8762);
   const LifetimeCosts& costs = purchase.designs[2].costs;
-  expect_about(costs.downtime, 900 * hours);
-  expect_about(costs.all, 4 * 2500 + 5 * 5000 + 4 * 5 * 200 * (1 - down) + 900 * hours);
+  expect_near_exact(costs.downtime, 900 * downtime_h);
+  expect_near_exact(costs.total, 4 * 2500 + 5 * 5000 + 4 * 5 * 200 * (1 - host_unavailability) +
+                                     900 * downtime_h);
 }
 
-TEST(Purchase, RentsForOneSaleWhatItWouldHaveToOwnAllYear) {
-  const Purchase purchase = bought(R"(factors:
+TEST(Purchase, PrefersRentingForAOneOffSurge) {
+  const PurchaseAnalysis purchase =
+      analyse(R"(factors:
   where:
     choices:
       own: {}
@@ -432,7 +458,7 @@ TEST(Purchase, RentsForOneSaleWhatItWouldHaveToOwnAllYear) {
         groups.web.scaling: {least: 2, target: 50 %, start: 1min, every: 1min, down_after: 1min,
                              up_tolerance: 0 %}
 )" + kFewRuns,
-                                   R"(types: {server: {capacity: 100/s, cost: {buy: 8000 USD}}}
+              R"(types: {server: {capacity: 100/s, cost: {buy: 8000 USD}}}
 components:
   users: {kind: client}
   web-[1..9]: {kind: node, type: server}
@@ -447,19 +473,21 @@ objectives: {availability: 99.9 %}
 costs: {lifetime: 4y}
 )");
   ASSERT_EQ(purchase.chosen, 1U);
-  EXPECT_NEAR(purchase.designs[0].costs.paid(), 9 * 8000, 1e-6);
-  const std::string text = words_of(purchase);
-  EXPECT_TRUE(says(text, "In web 2 members run at least, and up to 9 as the load asks."));
-  EXPECT_FALSE(says(text, "does not count as downtime"));
-  // Two all year, seven more for the sale; they come and go within a quarter of an hour.
-  EXPECT_NEAR(purchase.designs[1].costs.paid(), 4 * 0.5 * (2 * 8760 + 7 * 100), 4 * 0.5 * 7 / 4);
+  EXPECT_NEAR(purchase.designs[0].costs.spending(), 9 * 8000, 1e-6);
+  const std::string text = report_as_text(purchase);
+  EXPECT_TRUE(has_text(text, "In web 2 members run at least, and up to 9 as the load asks."));
+  EXPECT_FALSE(has_text(text, "does not count as downtime"));
+  // Two servers run all year and seven more for the sale. Scaling adds at most 15 min to each.
+  EXPECT_NEAR(purchase.designs[1].costs.spending(), 4 * 0.5 * (2 * 8760 + 7 * 100),
+              4 * 0.5 * 7 / 4);
 }
 
-TEST(Purchase, OfAnArrayLosesDataAsItsBirthDeathChainSays) {
-  const Purchase purchase = bought(R"(factors: {level: {path: groups.array.level, values: [5, 6]}}
+TEST(Purchase, RaidDataLossRateMatchesTheBirthDeathChain) {
+  const PurchaseAnalysis purchase =
+      analyse(R"(factors: {level: {path: groups.array.level, values: [5, 6]}}
 objectives: {data_losses_per_year: 0.2}
 )" + kFewRuns,
-                                   R"(components:
+              R"(components:
   users: {kind: client}
   disk-[1..8]:
     kind: volume
@@ -471,35 +499,35 @@ services: {data: {from: users, through: array}}
 costs: {lifetime: 20y}
 )");
   ASSERT_EQ(purchase.chosen, 1U);
-  // Mean hours from j disks lost to j + 1 (Trivedi 2002, section 8.4).
+  // Mean time in hours from j failed disks to j + 1 (Trivedi 2002, section 8.4).
   double step_h = 0.0;
   double to_loss_h = 0.0;
   for (int lost = 0; lost <= 2; ++lost) {
     step_h = (1 + lost / 100.0 * step_h) * 5000 / (8 - lost);
     to_loss_h += step_h;
   }
-  const GroupEstimates& array = purchase.designs[1].planned.estimates.groups.at(0);
-  expect_about(array.losses.value_or(LossEstimates{}).data_losses_per_year, 8760 / to_loss_h);
+  const GroupEstimates& array = purchase.designs[1].assessment.estimates.groups.at(0);
+  expect_near_exact(array.losses.value_or(LossEstimates{}).data_losses_per_year, 8760 / to_loss_h);
 }
 
-TEST(Purchase, MayAddAPartThatTheTopologyLacks) {
-  const Purchase purchase = bought(
+TEST(Purchase, ChoiceCanAddANewComponent) {
+  const PurchaseAnalysis purchase = analyse(
       "factors: {servers: {choices: {one: {}, two: {components.more: {kind: node, cost: {buy: 100 "
       "EUR}}, groups.site.members: [web, more]}}}}\nplan: {runs_at_most: 1280}\n",
-      rack("1"));
-  EXPECT_NEAR(purchase.designs[1].costs.now - purchase.designs[0].costs.now, 100, 1e-6);
+      rack_yaml("1"));
+  EXPECT_NEAR(purchase.designs[1].costs.upfront - purchase.designs[0].costs.upfront, 100, 1e-6);
 }
 
-TEST(Purchase, NamesRivalsOfManyFactorsByWhatDiffers) {
+TEST(Purchase, ReportNamesAlternativesByTheFactorsThatDiffer) {
   const std::string text =
-      words_of(bought(R"(factors:
+      report_as_text(analyse(R"(factors:
   hosts: {count: "host-[1..9]", values: [1, 8]}
   repairs: {path: "components.host-[1..9].failures.dead.mttr", values: [12h]}
   price: {path: "components.host-[1..9].cost.buy", values: [1000 USD]}
 plan: {runs_at_most: 1280}
 )",
-                      cluster("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", "")));
-  EXPECT_TRUE(says(text, "The same with 1 host: not enough even with everything running."));
+                             cluster_yaml("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", "")));
+  EXPECT_TRUE(has_text(text, "The same with 1 host: not enough even with everything running."));
 }
 
 }  // namespace

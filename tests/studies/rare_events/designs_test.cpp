@@ -1,20 +1,20 @@
-// Designs of eight nines side by side: studies, plans and comparisons tell them apart.
+// Tests that studies, plans and comparisons can distinguish designs with eight nines.
 #include <cmath>
 
 #include "studies/plan/plan.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "studies/study/answer.hpp"
 #include "studies/study/runner.hpp"
+#include "studies/study/study_estimates.hpp"
 #include "tests/files.hpp"
 #include "tests/support.hpp"
 
-namespace nines::test::rare_events_designs_test {
+namespace nines::test::designs_test {
 namespace {
 
-const std::atomic<bool> kGoesOn{false};
+const std::atomic<bool> kNotCancelled{false};
 
-/// Pairs that are repaired within 12, 11, 9 and 6 minutes, and cost more in that order.
-LoadedStudy pairs(const std::string& more, const std::string& service = "") {
+/// Returns a study of four redundant pairs, with MTTRs of 12, 11, 9 and 6 min and increasing cost.
+LoadedStudy load_pairs_study(const std::string& study_keys, const std::string& service_keys = "") {
   StudyTexts texts;
   texts.path = "test.yaml";
   texts.topology_path = "base.yaml";
@@ -25,98 +25,103 @@ LoadedStudy pairs(const std::string& more, const std::string& service = "") {
       "  c: {cost: {run: 300 USD/y}, failures: {f: {mttf: 100000min, mttr: 9min}}}\n"
       "  d: {cost: {run: 900 USD/y}, failures: {f: {mttf: 100000min, mttr: 6min}}}\n"
       "factors: {part: {part: types.server, of: [a, b, c, d]}}\n" +
-      more;
+      study_keys;
   texts.topology_text =
       "nines: 1\ntypes: {server: {failures: {f: {mttf: 1y, mttr: 1h}}}}\n"
       "components: {users: {kind: client}, \"n-[1..2]\": {kind: node, type: server}}\n"
       "groups: {g: {policy: active_active, members: n-*}}\n"
       "services: {s: {from: users, through: g" +
-      service + "}}\n";
+      service_keys + "}}\n";
   LoadedStudy loaded = load_study(std::move(texts));
-  EXPECT_TRUE(loaded.study) << render(loaded);
+  EXPECT_TRUE(loaded.study) << format_study_errors(loaded);
   return loaded;
 }
-constexpr std::array kExact{1.44e-8, 1.21e-8, 0.81e-8, 0.36e-8};
+constexpr std::array kExactUnavailability{1.44e-8, 1.21e-8, 0.81e-8, 0.36e-8};
 
-PlanResult planned(const LoadedStudy& loaded, unsigned threads) {
-  CompiledDesigns designs(loaded);
-  PlanLeader leader(designs, {});
-  EXPECT_TRUE(run_on_threads(leader, designs, threads, kGoesOn));
-  return leader.result();
+PlanResult run_plan(const LoadedStudy& loaded, unsigned threads) {
+  DesignCache designs(loaded);
+  PlanScheduler scheduler(designs, {});
+  EXPECT_TRUE(run_on_threads(scheduler, designs, threads, kNotCancelled));
+  return scheduler.result();
 }
 
-TEST(RareEventsOfDesigns, LetAPlanTellEightNinesApart) {
-  LoadedStudy loaded = pairs("objectives: {availability: 99.999999 %}\n");
-  for (std::uint64_t seed = 1; seed <= effort(2U, 100U); ++seed) {
+TEST(RareEventDesigns, PlanDistinguishesDesignsWithEightNines) {
+  LoadedStudy loaded = load_pairs_study("objectives: {availability: 99.999999 %}\n");
+  for (std::uint64_t seed = 1; seed <= quick_or_long(2U, 100U); ++seed) {
     loaded.study->campaign.seed = seed;
-    const PlanResult result = planned(loaded, 2);
+    const PlanResult result = run_plan(loaded, 2);
     EXPECT_EQ(result.chosen, 2U) << seed;
-    EXPECT_TRUE(result.sure) << seed;
+    EXPECT_TRUE(result.is_conclusive) << seed;
     EXPECT_LT(result.runs, 20'000U) << seed;
   }
-  EXPECT_EQ(planned(loaded, 1).designs[2].unavailability,
-            planned(loaded, 3).designs[2].unavailability);
+  EXPECT_EQ(run_plan(loaded, 1).designs[2].unavailability,
+            run_plan(loaded, 3).designs[2].unavailability);
 }
 
-/// At 5,000 USD a second the designs cost 2,471, 2,308, 1,877 and 2,368 USD a year.
-TEST(RareEventsOfDesigns, LetAPlanWeighThePriceOfRareOutages) {
-  const PlanResult result =
-      planned(pairs("objectives: {availability: 99 %}\nplan: {cost_tolerance: 100 USD/y}\n",
-                    ", downtime_cost: 18000000 USD/h"),
-              2);
+/// At 5,000 USD per second of downtime, the designs cost 2,471, 2,308, 1,877 and 2,368 USD a year.
+TEST(RareEventDesigns, PlanIncludesTheCostOfRareOutages) {
+  const PlanResult result = run_plan(
+      load_pairs_study("objectives: {availability: 99 %}\nplan: {cost_tolerance: 100 USD/y}\n",
+                       ", downtime_cost: 18000000 USD/h"),
+      2);
   EXPECT_EQ(result.chosen, 2U);
-  EXPECT_TRUE(result.sure);
-  EXPECT_NEAR(result.designs[2].cost_per_year, 600 + 5000 * kExact[2] * kYear_s, 100);
+  EXPECT_TRUE(result.is_conclusive);
+  EXPECT_NEAR(result.designs[2].cost_per_year, 600 + 5000 * kExactUnavailability[2] * kYear_s, 100);
 }
 
-/// The study is stopped again and again, also among its blocks of rare-event sampling.
-TEST(RareEventsOfDesigns, InAStudyAreThoseOfARun) {
-  for (const char* how : {"", "precision: 2 %\n"}) {
-    const LoadedStudy loaded = pairs(how);
-    const Folder folder;
+/// The study is stopped and resumed repeatedly, also during rare-event sampling.
+TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
+  for (const char* stopping_rule : {"", "precision: 2 %\n"}) {
+    const LoadedStudy loaded = load_pairs_study(stopping_rule);
+    const TempDir folder;
     Store store = Store::create(folder / "pairs.db", loaded, {});
-    CompiledDesigns designs(loaded);
+    DesignCache designs(loaded);
     StudyWorker worker(designs);
-    for (bool over = false; !over;) {
-      StudyLeader leader(designs, &store, {}, {});
-      for (int i = 0; i < 7 && !leader.over(); ++i) {
-        const Assignment next = leader.assign(100).value();
-        leader.take(worker.work(next.design, next.first_block, next.blocks, kGoesOn));
+    for (bool is_done = false; !is_done;) {
+      StudyScheduler scheduler(designs, &store, {}, {});
+      for (int i = 0; i < 7 && !scheduler.is_done(); ++i) {
+        const Assignment next = scheduler.next_assignment(100).value();
+        scheduler.add_blocks(
+            worker.simulate_blocks(next.design, next.first_block, next.block_count, kNotCancelled));
       }
-      over = leader.over();
+      is_done = scheduler.is_done();
     }
-    const StudyAnswer answer = answer_of(designs, store);
-    EXPECT_TRUE(answer.complete);
-    for (std::size_t d = 1; d < kExact.size(); ++d) {
-      const Difference& less = answer.designs[d].differences.front();
-      expect_agrees(less.other, kExact[d], how);
-      EXPECT_NEAR(less.difference.value, kExact[d] - kExact[0],
-                  4 * standard_error(less.difference));
-      EXPECT_TRUE(less.sure()) << d;
+    const StudyEstimates estimates = estimate_study(designs, store);
+    EXPECT_TRUE(estimates.is_complete);
+    for (std::size_t d = 1; d < kExactUnavailability.size(); ++d) {
+      const DesignDifference& vs_baseline = estimates.designs[d].differences.front();
+      expect_agrees(vs_baseline.alternative, kExactUnavailability[d], stopping_rule);
+      EXPECT_NEAR(vs_baseline.difference.value, kExactUnavailability[d] - kExactUnavailability[0],
+                  4 * standard_error(vs_baseline.difference));
+      EXPECT_TRUE(vs_baseline.is_significant()) << d;
     }
-    const auto first = designs.get(0);
-    const Outcome run = run_campaign(*first->system, first->campaign, {}, first->topology.get());
-    EXPECT_EQ(answer.designs[0].runs, run.summary.runs);
-    EXPECT_EQ(answer.designs[0].stopped_by, run.stopped_by);
-    EXPECT_EQ(answer.designs[0].estimates.services[0].unavailability.high,
-              estimate(*first->system, first->campaign, run).services[0].unavailability.high);
+    const auto baseline_design = designs.get(0);
+    const CampaignOutcome outcome = run_campaign(
+        *baseline_design->system, baseline_design->campaign, {}, baseline_design->topology.get());
+    EXPECT_EQ(estimates.designs[0].runs, outcome.summary.runs);
+    EXPECT_EQ(estimates.designs[0].stop_reason, outcome.stop_reason);
+    EXPECT_EQ(estimates.designs[0].estimates.services[0].unavailability.high,
+              estimate(*baseline_design->system, baseline_design->campaign, outcome)
+                  .services[0]
+                  .unavailability.high);
   }
-  EXPECT_FALSE(samples_rare_events(pairs("runs: 640\n").study->campaign.sampling));
+  EXPECT_FALSE(samples_rare_events(load_pairs_study("runs: 640\n").study->campaign.sampling));
 }
 
-TEST(RareEventsOfDesigns, HaveCommonLuckInAComparison) {
-  const LoadedStudy loaded = pairs("");
-  CompiledDesigns designs(loaded);
+TEST(RareEventDesigns, ComparisonUsesCommonRandomNumbers) {
+  const LoadedStudy loaded = load_pairs_study("");
+  DesignCache designs(loaded);
   const auto a = designs.get(0);
   const auto b = designs.get(1);
-  const Difference less = compare({{"a", a->system.get(), a->topology.get()},
-                                   {"b", b->system.get(), b->topology.get()}},
-                                  a->campaign)
-                              .designs[1]
-                              .differences.front();
-  EXPECT_NEAR(less.difference.value, kExact[1] - kExact[0], 4 * standard_error(less.difference));
-  EXPECT_GT(less.variance_saved, 2.0);
+  const DesignDifference vs_baseline = compare_designs({{"a", a->system.get(), a->topology.get()},
+                                                        {"b", b->system.get(), b->topology.get()}},
+                                                       a->campaign)
+                                           .designs[1]
+                                           .differences.front();
+  EXPECT_NEAR(vs_baseline.difference.value, kExactUnavailability[1] - kExactUnavailability[0],
+              4 * standard_error(vs_baseline.difference));
+  EXPECT_GT(vs_baseline.variance_reduction, 2.0);
 }
 
 }  // namespace
-}  // namespace nines::test::rare_events_designs_test
+}  // namespace nines::test::designs_test

@@ -1,6 +1,5 @@
-// Trunks and branches count all that plain runs count, and nothing twice: with every mechanism, in
-// the small topologies whose figures are recorded. Failures are frequent there, so plain runs know
-// better.
+// Tests that trunks and branches together count the same harm as plain runs, with every mechanism.
+// Failures are frequent in the recorded topologies, so plain runs are an accurate reference.
 #include <cmath>
 
 #include "studies/rare_events/branch_summary.hpp"
@@ -10,90 +9,95 @@
 #include "tests/studies/recorded_topologies.hpp"
 #include "tests/support.hpp"
 
-namespace nines::test::rare_events_mechanisms_test {
+namespace nines::test::mechanisms_test {
 namespace {
 
-PairSums of_runs(std::uint64_t count) {
+PairSums indicator_sums(std::uint64_t count) {
   PairSums sums;
   sums.x = sums.xx = static_cast<double>(count);
   return sums;
 }
 
-/// Both have equally many runs. Returns the number of means that enough runs tell.
-int expect_alike(const RunsSummary& plain, RunsSummary branches) {
+/// Compares two summaries with the same number of runs, skipping totals with too few effective
+/// samples. Returns the number of totals compared.
+int expect_same_totals(const RunsSummary& plain, RunsSummary branches) {
   int compared = 0;
   const auto runs = static_cast<double>(plain.runs);
-  const auto alike = [&](const PairSums& a, const PairSums& b, const char* what,
-                         double unseen = 0.0) {
+  const auto expect_close = [&](const PairSums& a, const PairSums& b, const char* label,
+                                double extra_tolerance = 0.0) {
     if (std::max(effective_sample_size(a), effective_sample_size(b)) < 50 ||
         effective_sample_size(a) < 20)
       return;
     ++compared;
     const double variance = std::max(0.0, a.xx + b.xx - (a.x * a.x + b.x * b.x) / runs);
-    // The spread of runs that are nearly alike does not show a rare run that differs.
-    EXPECT_NEAR(a.x, b.x, 5.0 * std::sqrt(variance) + a.x / runs + unseen)
-        << what << " in " << runs << " runs";
+    // The sample variance of nearly identical runs misses a rare outlier, so allow one run's mean.
+    EXPECT_NEAR(a.x, b.x, 5.0 * std::sqrt(variance) + a.x / runs + extra_tolerance)
+        << label << " in " << runs << " runs";
   };
   for (std::size_t s = 0; s < plain.services.size(); ++s) {
     const ServiceSummary& a = plain.services[s];
     ServiceSummary& b = branches.services[s];
-    alike(a.down, b.down, "downtime");
-    alike(a.counts, b.counts, "outages");
-    alike(a.unserved, b.unserved, "failed requests");
-    alike(of_runs(a.runs_with_outage), b.figures[kFirstOutages][0], "runs with an outage");
-    for (const auto& [slot, sums] : a.by_cause) {
-      // Plain runs may have seen only the short outages of a cause.
-      alike(sums, b.by_cause[slot], "downtime of a cause",
-            sums.x < b.by_cause[slot].x ? 3 * kHour_s : 0.0);
+    expect_close(a.downtime, b.downtime, "downtime");
+    expect_close(a.outage_counts, b.outage_counts, "outages");
+    expect_close(a.failed_requests, b.failed_requests, "failed requests");
+    expect_close(indicator_sums(a.runs_with_outage), b.keyed_sums[kFirstOutages][0],
+                 "runs with an outage");
+    for (const auto& [slot, sums] : a.downtime_by_cause) {
+      // Plain runs may have observed only the short outages of a cause.
+      expect_close(sums, b.downtime_by_cause[slot], "downtime of a cause",
+                   sums.x < b.downtime_by_cause[slot].x ? 3 * kHour_s : 0.0);
     }
-    const std::string in_hours(kAvailabilityInServiceHours.key);
-    if (a.figures.contains(in_hours))
-      alike(a.figures.at(in_hours).at(0), b.figures[in_hours][0], "in hours");
+    const std::string service_hours_key(kAvailabilityInServiceHours.key);
+    if (a.keyed_sums.contains(service_hours_key))
+      expect_close(a.keyed_sums.at(service_hours_key).at(0), b.keyed_sums[service_hours_key][0],
+                   "in hours");
   }
   for (std::size_t g = 0; g < plain.groups.size(); ++g) {
-    alike(plain.groups[g].lost_writes, branches.groups[g].lost_writes, "lost writes");
-    alike(plain.groups[g].losses, branches.groups[g].losses, "losses");
-    alike(plain.groups[g].data_losses, branches.groups[g].data_losses, "data losses");
+    expect_close(plain.groups[g].lost_writes, branches.groups[g].lost_writes, "lost writes");
+    expect_close(plain.groups[g].write_loss_events, branches.groups[g].write_loss_events, "losses");
+    expect_close(plain.groups[g].data_losses, branches.groups[g].data_losses, "data losses");
   }
-  auto& misses = branches.services.front().figures[kFirstViolations];
-  alike(of_runs(plain.missed_availability), misses[0], "missed availability");
-  alike(of_runs(plain.missed_rto), misses[1], "missed rto");
-  alike(of_runs(plain.missed_rpo_writes), misses[2], "missed rpo");
-  alike(of_runs(plain.missed_rpo_s), misses[3], "missed rpo_time");
+  auto& violations = branches.services.front().keyed_sums[kFirstViolations];
+  expect_close(indicator_sums(plain.missed_availability), violations[0], "missed availability");
+  expect_close(indicator_sums(plain.missed_rto), violations[1], "missed rto");
+  expect_close(indicator_sums(plain.missed_rpo_writes), violations[2], "missed rpo");
+  expect_close(indicator_sums(plain.missed_rpo_s), violations[3], "missed rpo_time");
   return compared;
 }
 
-TEST(Branches, CountWhatPlainRunsCountWithEveryMechanism) {
+TEST(Branches, MatchPlainRunsForEveryMechanism) {
   const std::vector<std::string> texts = recorded_topologies();
-  const std::atomic<bool> never{false};
+  const std::atomic<bool> not_cancelled{false};
   int compared = 0;
-  for (std::size_t i = 0; i < texts.size(); i += effort(5U, 1U)) {
+  for (std::size_t i = 0; i < texts.size(); i += quick_or_long(5U, 1U)) {
     SCOPED_TRACE(texts[i].substr(0, texts[i].find('\n')));
-    const Topology topology = topology_of(texts[i]);
+    const Topology topology = topology_from_yaml(texts[i]);
     const auto system = compile(topology);
-    Campaign campaign = campaign_for(topology);
+    Campaign campaign = default_campaign(topology);
     campaign.horizon_s = 8 * 24 * kHour_s;
-    campaign.questions.availability_objective = 0.995;
-    campaign.questions.rto_s = kHour_s;
-    campaign.questions.rpo_writes = 100.0;
-    campaign.questions.rpo_s = 60.0;
-    const auto plan = plan_branches(*system, campaign, {}, &topology, never);
+    campaign.measure_options.availability_objective = 0.995;
+    campaign.measure_options.rto_s = kHour_s;
+    campaign.measure_options.rpo_writes = 100.0;
+    campaign.measure_options.rpo_s = 60.0;
+    const auto plan = plan_branches(*system, campaign, {}, &topology, not_cancelled);
     if (!plan) continue;
-    const auto worker = make_worker(*system, campaign, {}, plan);
+    const auto worker = make_branch_worker(*system, campaign, {}, plan);
     RunsSummary branches;
-    // One run may weigh several hundred: fewer runs than that do not show the spread.
-    const auto is_enough = [&] {
-      return branches.events >= (branches.runs < 640 ? 1'000'000U : effort(100'000U, 1'000'000U));
+    // One run can have a weight of several hundred, so fewer runs would understate the variance.
+    const auto has_enough_runs = [&] {
+      return branches.events >=
+             (branches.runs < 640 ? 1'000'000U : quick_or_long(100'000U, 1'000'000U));
     };
-    for (std::uint32_t run = 0; !is_enough(); run += kRunsPerBlock) {
-      branches.merge(static_cast<RunsSummary&>(*worker->block(run, kRunsPerBlock, never).summary));
+    for (std::uint32_t run = 0; !has_enough_runs(); run += kRunsPerBlock) {
+      branches.merge(static_cast<RunsSummary&>(
+          *worker->simulate_block(run, kRunsPerBlock, not_cancelled).summary));
     }
     campaign.runs = branches.runs;
     campaign.seed = 2;
-    compared += expect_alike(run_campaign(*system, campaign).summary, branches);
+    compared += expect_same_totals(run_campaign(*system, campaign).summary, branches);
   }
   EXPECT_GT(compared, 500);
 }
 
 }  // namespace
-}  // namespace nines::test::rare_events_mechanisms_test
+}  // namespace nines::test::mechanisms_test

@@ -1,4 +1,4 @@
-// What is stopped keeps what it has, and stops soon.
+// Tests that cancelled or time-limited computations stop promptly and keep their partial results.
 #include <atomic>
 #include <chrono>
 #include <ctime>
@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/interrupted.hpp"
-#include "engine/solve/interval_laws.hpp"
+#include "engine/solve/interval_distributions.hpp"
 #include "models/measures/summary_bytes.hpp"
 #include "studies/estimate/campaign.hpp"
 #include "studies/exact/exact.hpp"
@@ -17,77 +17,77 @@
 namespace nines::test::stopping_test {
 namespace {
 
-/// A run of a year has some 3,000 failures, takeovers and returns.
-constexpr const char* kBusyPair =
+/// A one-year run of this topology has about 3,000 failures, with their failovers and repairs.
+constexpr const char* kBusyPairYaml =
     "nines: 1\ncomponents:\n  users: {kind: client}\n"
     "  a-[1..2]: {kind: node, failures: {f: {mttf: 5h, mttr: 1h}}}\n"
     "groups: {g: {policy: active_standby, members: a-*, detection: perfect, takeover: 5s}}\n"
     "services: {s: {from: users, through: g}}\n";
 
-/// Of a block that was cancelled the runs that had ended count: as if no more had been asked for.
-TEST(Stopping, KeepsTheRunsOfABlockThatIsBrokenOff) {
-  const auto system = compile(topology_of(kBusyPair));
+/// A cancelled block keeps its finished runs, and equals a block of exactly that many runs.
+TEST(Stopping, CancelledBlockKeepsItsFinishedRuns) {
+  const auto system = compile(topology_from_yaml(kBusyPairYaml));
   Campaign campaign;
-  const WarmUp none = prepare(*system, campaign);
+  const WarmUp no_warm_up = prepare_campaign(*system, campaign);
   std::atomic<bool> cancelled = false;
-  std::thread later([&] {
+  std::thread canceller([&] {
     std::this_thread::sleep_for(std::chrono::milliseconds(250));
     cancelled = true;
   });
-  const SimulatedBlock broken_off =
-      make_worker(*system, campaign, none)->block(0, 1'000'000, cancelled);
-  later.join();
-  ASSERT_NE(broken_off.summary, nullptr);
-  ASSERT_GT(broken_off.runs, 0u);
-  ASSERT_LT(broken_off.runs, 1'000'000u);
-  const std::atomic<bool> never = false;
-  const SimulatedBlock whole =
-      make_worker(*system, campaign, none)->block(0, broken_off.runs, never);
-  EXPECT_EQ(to_bytes(static_cast<const RunsSummary&>(*broken_off.summary)),
-            to_bytes(static_cast<const RunsSummary&>(*whole.summary)));
+  const SimulatedBlock partial =
+      make_worker(*system, campaign, no_warm_up)->simulate_block(0, 1'000'000, cancelled);
+  canceller.join();
+  ASSERT_NE(partial.summary, nullptr);
+  ASSERT_GT(partial.runs, 0u);
+  ASSERT_LT(partial.runs, 1'000'000u);
+  const std::atomic<bool> not_cancelled = false;
+  const SimulatedBlock complete =
+      make_worker(*system, campaign, no_warm_up)->simulate_block(0, partial.runs, not_cancelled);
+  EXPECT_EQ(serialize_summary(static_cast<const RunsSummary&>(*partial.summary)),
+            serialize_summary(static_cast<const RunsSummary&>(*complete.summary)));
 }
 
-/// The search for the end of the transient takes part of the time, not thirty times as much.
-TEST(Stopping, CountsTheSearchForTheSteadyState) {
-  const auto system =
-      compile(*load_topology_file(library_path("weekly-releases")).topology, Laws::memoryless);
+/// The search for the end of the warm-up period must respect the time limit.
+TEST(Stopping, TimeLimitIncludesTheWarmUpSearch) {
+  const auto system = compile(*load_topology_file(library_path("weekly-releases")).topology,
+                              DistributionForm::memoryless);
   Campaign campaign;
-  campaign.runs = kMostRuns;
+  campaign.runs = kMaxRuns;
   campaign.threads = 1;
   campaign.steady_state = true;
   campaign.time_limit_s = 0.4;
-  const std::clock_t begun = std::clock();  // of this process: a busy machine does not matter
-  const Outcome outcome = run_campaign(*system, campaign);
-  const double spent_s = static_cast<double>(std::clock() - begun) / CLOCKS_PER_SEC;
-  EXPECT_EQ(outcome.stopped_by, StoppedBy::time);
+  const std::clock_t start = std::clock();  // CPU time, so machine load does not matter
+  const CampaignOutcome outcome = run_campaign(*system, campaign);
+  const double spent_s = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
+  EXPECT_EQ(outcome.stop_reason, StopReason::time_limit);
   EXPECT_GT(outcome.summary.runs, 0u);
   EXPECT_LT(spent_s, 0.8);
 }
 
-TEST(Stopping, KeepsTheLongRunOfAChain) {
-  const auto system = compile(topology_of(kBusyPair), Laws::memoryless);
-  std::atomic<bool> stopped = false;
-  ExactQuestion question;
-  question.horizon_s = kYear_s;
-  question.interrupted = &stopped;
-  question.progress = [&](const std::string& what, std::optional<double>) {
-    stopped = stopped || what == "the horizon";
+TEST(Stopping, InterruptedSolverKeepsTheSteadyState) {
+  const auto system = compile(topology_from_yaml(kBusyPairYaml), DistributionForm::memoryless);
+  std::atomic<bool> interrupted = false;
+  ExactRequest request;
+  request.horizon_s = kYear_s;
+  request.interrupted = &interrupted;
+  request.on_progress = [&](const std::string& stage, std::optional<double>) {
+    interrupted = interrupted || stage == "the horizon";
   };
-  const Exact exact = solve(*system, question);
-  EXPECT_TRUE(exact.stopped);
+  const ExactSolution exact = solve_exact(*system, request);
+  EXPECT_TRUE(exact.was_interrupted);
   EXPECT_GT(exact.services[0].unavailability, 0.0);
   EXPECT_FALSE(exact.services[0].horizon);
 }
 
-TEST(Stopping, EndsLawsOverAnInterval) {
+TEST(Stopping, IntervalDistributionsCanBeInterrupted) {
   MarkovChain chain;
-  chain.out.begin = {0, 1, 2};
-  chain.out.other = {1, 0};
-  chain.out.rate = {1.0, 1.0};
+  chain.outgoing.row_start = {0, 1, 2};
+  chain.outgoing.column = {1, 0};
+  chain.outgoing.rate = {1.0, 1.0};
   chain.initial = {{0, 1.0}};
-  const std::atomic<bool> stopped = true;
-  EXPECT_THROW(law_of_entries(chain, {0, 1}, 100.0, 5, &stopped), Interrupted);
-  EXPECT_THROW(law_of_time(chain, {0, 1}, 100.0, {1.0}, &stopped), Interrupted);
+  const std::atomic<bool> interrupted = true;
+  EXPECT_THROW(entry_count_distribution(chain, {0, 1}, 100.0, 5, &interrupted), Interrupted);
+  EXPECT_THROW(occupation_time_cdf(chain, {0, 1}, 100.0, {1.0}, &interrupted), Interrupted);
 }
 
 }  // namespace

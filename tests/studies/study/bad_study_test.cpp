@@ -1,6 +1,6 @@
-// Bad studies: each file under bad/ has, beside it, the exact text that its reader must print.
-// Each hint can be typed as it stands, and does what it says.
-// To accept new texts after reading them: NINES_ACCEPT=1 ctest -R BadStudy
+// Tests the diagnostics for invalid studies. Each YAML file in bad/ has a .txt file with the exact
+// expected message, and each hint must work when applied verbatim.
+// To accept new messages after reviewing them: NINES_ACCEPT=1 ctest -R BadStudy
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -9,104 +9,105 @@
 #include <gtest/gtest.h>
 
 #include "studies/study/study.hpp"
-#include "tests/effort.hpp"
+#include "tests/apply_hint.hpp"
+#include "tests/doc_pages.hpp"
 #include "tests/files.hpp"
-#include "tests/pages.hpp"
-#include "tests/places.hpp"
-#include "tests/typing.hpp"
+#include "tests/paths.hpp"
+#include "tests/test_size.hpp"
 
 namespace nines::test::bad_study_test {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kBad = source_path("tests/studies/bad");
+const fs::path kBadStudyDir = source_path("tests/studies/bad");
 
 class BadStudy : public testing::TestWithParam<std::string> {};
 
-TEST_P(BadStudy, GetsItsExactMessage) {
-  const fs::path here = fs::current_path();
-  fs::current_path(kBad);  // so that messages have no folders of this machine
+TEST_P(BadStudy, ProducesTheExpectedMessage) {
+  const fs::path original_dir = fs::current_path();
+  fs::current_path(kBadStudyDir);  // keeps absolute paths out of the messages
   LoadedStudy loaded = load_study_file(GetParam() + ".yaml");
-  const std::string said = loaded.study ? invalid_designs(loaded) : render(loaded);
-  fs::current_path(here);
-  EXPECT_NE(said, "") << "refused without a word";
-  const fs::path expected = kBad / (GetParam() + ".txt");
-  if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(expected, std::ios::binary) << said;
-  EXPECT_EQ(said, content(expected));
+  const std::string message = loaded.study ? validate_designs(loaded) : format_study_errors(loaded);
+  fs::current_path(original_dir);
+  EXPECT_NE(message, "") << "refused without a word";
+  const fs::path expected_path = kBadStudyDir / (GetParam() + ".txt");
+  if (std::getenv("NINES_ACCEPT") != nullptr)
+    std::ofstream(expected_path, std::ios::binary) << message;
+  EXPECT_EQ(message, file_contents(expected_path));
 }
 
-INSTANTIATE_TEST_SUITE_P(Files, BadStudy, testing::ValuesIn(yaml_files(kBad)), test_name);
+INSTANTIATE_TEST_SUITE_P(Files, BadStudy, testing::ValuesIn(yaml_files(kBadStudyDir)), test_name);
 
-/// What is typed is saved beside the topologies that the studies name.
-TEST(StudyHints, CanBeTypedAsTheyStand) {
-  const Folder folder;
-  fs::copy(kBad, folder.path());
-  const Reader read = [&](const std::string& text) {
+/// The corrected study is saved in a copy of bad/, beside the topologies that it refers to.
+TEST(StudyHints, WorkWhenAppliedVerbatim) {
+  const TempDir folder;
+  fs::copy(kBadStudyDir, folder.path());
+  const Validator load_diagnostics = [&](const std::string& text) {
     std::ofstream(folder / "typed.yaml", std::ios::binary) << text;
     return load_study_file(folder / "typed.yaml").diagnostics;
   };
-  std::size_t all = 0;
-  for (const std::string& name : yaml_files(kBad)) {
+  std::size_t hint_count = 0;
+  for (const std::string& name : yaml_files(kBadStudyDir)) {
     const LoadedStudy loaded = load_study_file(folder / (name + ".yaml"));
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
-      // Advice: which keys of the other part are meant is not known.
+      // "copy the keys" is advice, not a literal edit: only the user knows which keys are meant.
       if (diagnostic.hint.empty() || diagnostic.hint.starts_with("copy the keys ")) continue;
-      ++all;
-      EXPECT_EQ(fault_of_hint(loaded.source, diagnostic, read), "")
+      ++hint_count;
+      EXPECT_EQ(check_hint(loaded.source, diagnostic, load_diagnostics), "")
           << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
     }
   }
-  EXPECT_GT(all, 15U);
+  EXPECT_GT(hint_count, 15U);
 }
 
-TEST(Docs, ShowStudiesThatAreValid) {
-  std::size_t seen = 0;
-  for (const fs::path& page : pages()) {
-    for (const std::string& text : blocks_of(page, "yaml")) {
+TEST(Docs, ExampleStudiesAreValid) {
+  std::size_t study_count = 0;
+  for (const fs::path& page : doc_pages()) {
+    for (const std::string& text : code_blocks(page, "yaml")) {
       if (!is_study(text)) continue;
       const fs::path path =
           fs::path(testing::TempDir()) / ("shown-" + page.stem().string() + ".yaml");
       std::ofstream(path) << text;
       LoadedStudy loaded = load_study_file(path.string());
-      ASSERT_TRUE(loaded.study) << render(loaded);
-      EXPECT_EQ(invalid_designs(loaded), "");
-      ++seen;
+      ASSERT_TRUE(loaded.study) << format_study_errors(loaded);
+      EXPECT_EQ(validate_designs(loaded), "");
+      ++study_count;
       fs::remove(path);
     }
   }
-  EXPECT_GE(seen, 1u);
+  EXPECT_GE(study_count, 1u);
 }
 
-/// Whatever stands in a file: read or refused, never worse.
-TEST(StudyFile, MayHoldAnything) {
-  const fs::path here = fs::current_path();
-  fs::current_path(kBad);
+/// A randomly mutated study file is either loaded or rejected, and never crashes the loader.
+TEST(StudyFile, RandomMutationsDoNotCrashTheLoader) {
+  const fs::path original_dir = fs::current_path();
+  fs::current_path(kBadStudyDir);
   std::mt19937 random(7);
   std::vector<std::string> texts;
-  for (const std::string& name : yaml_files(kBad))
-    texts.push_back(content(kBad / (name + ".yaml")));
-  std::size_t read = 0;
-  for (int i = 0; i < effort(8'000, 50'000); ++i) {
+  for (const std::string& name : yaml_files(kBadStudyDir))
+    texts.push_back(file_contents(kBadStudyDir / (name + ".yaml")));
+  std::size_t loaded_count = 0;
+  for (int i = 0; i < quick_or_long(8'000, 50'000); ++i) {
     StudyTexts study;
     study.path = "x.yaml";
     study.topology_path = "_shop.yaml";
-    study.topology_text = content("_shop.yaml");
+    study.topology_text = file_contents("_shop.yaml");
     study.text = texts[random() % texts.size()];
     for (std::size_t k = random() % 4; k-- > 0 && !study.text.empty();) {
-      const std::size_t at = random() % study.text.size();
-      const std::size_t length = std::min<std::size_t>(random() % 12, study.text.size() - at);
-      const std::string& other = texts[random() % texts.size()];
-      const std::size_t from = other.empty() ? 0 : random() % other.size();
-      study.text.replace(at, length, other.substr(from, random() % 20));
+      const std::size_t position = random() % study.text.size();
+      const std::size_t length = std::min<std::size_t>(random() % 12, study.text.size() - position);
+      const std::string& donor = texts[random() % texts.size()];
+      const std::size_t from = donor.empty() ? 0 : random() % donor.size();
+      study.text.replace(position, length, donor.substr(from, random() % 20));
     }
-    read += load_study(std::move(study)).study ? 1 : 0;
+    loaded_count += load_study(std::move(study)).study ? 1 : 0;
   }
-  EXPECT_GT(read, 10u);
-  fs::current_path(here);
+  EXPECT_GT(loaded_count, 10u);
+  fs::current_path(original_dir);
 }
 
-TEST(StudyFile, ThatIsMissingIsSaidSo) {
+TEST(StudyFile, MissingFileThrows) {
   EXPECT_THROW(load_study_file("there/is/none.yaml"), std::runtime_error);
 }
 

@@ -1,4 +1,4 @@
-// The store within one process: stopped, resumed, merged; and summaries as bytes.
+// Tests stopping, resuming and merging stores in one process, and the serialisation of summaries.
 #include <filesystem>
 #include <fstream>
 #include <random>
@@ -12,184 +12,191 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/rare_events/combine.hpp"
-#include "studies/study/answer.hpp"
 #include "studies/study/merge.hpp"
 #include "studies/study/runner.hpp"
+#include "studies/study/study_estimates.hpp"
 #include "tests/files.hpp"
-#include "tests/places.hpp"
+#include "tests/paths.hpp"
 
 namespace nines::store_test {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kFiles = test::source_path("tests/studies/files");
-const std::atomic<bool> kNever{false};
+const fs::path kTestFileDir = test::source_path("tests/studies/files");
+const std::atomic<bool> kNotCancelled{false};
 
-/// The last block of each design has fewer than 64 runs.
+/// Returns a study whose designs each end in a partial block of fewer than 64 runs.
 LoadedStudy small_study() {
-  StudyTexts texts = load_study_file((kFiles / "precise.yaml").string()).texts;
+  StudyTexts texts = load_study_file((kTestFileDir / "precise.yaml").string()).texts;
   texts.text =
       std::regex_replace(texts.text, std::regex("\n(precision|runs):.*"), "") + "runs: 2555\n";
   LoadedStudy loaded = load_study(std::move(texts));
-  EXPECT_TRUE(loaded.study) << render(loaded);
+  EXPECT_TRUE(loaded.study) << format_study_errors(loaded);
   return loaded;
 }
 
-/// All figures of all designs, to the last bit.
-std::vector<double> figures_in(const LoadedStudy& loaded, const Store& store) {
-  CompiledDesigns designs(loaded);
-  std::vector<double> figures;
-  for (const AnsweredDesign& design : answer_of(designs, store).designs) {
-    EXPECT_TRUE(design.complete);
-    for (const Figure& f : figures_of(design.estimates)) {
-      figures.insert(figures.end(), {f.estimate.value, f.estimate.low});
+/// Returns the value and lower bound of every estimate of every design, for exact comparison.
+std::vector<double> all_estimates(const LoadedStudy& loaded, const Store& store) {
+  DesignCache designs(loaded);
+  std::vector<double> values;
+  for (const EstimatedDesign& design : estimate_study(designs, store).designs) {
+    EXPECT_TRUE(design.is_complete);
+    for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
+      values.insert(values.end(), {f.estimate.value, f.estimate.low});
     }
   }
-  return figures;
+  return values;
 }
 
 class StoreInProcess : public testing::Test {
  protected:
-  std::string at(const std::string& name) const { return folder_ / name; }
-  std::vector<double> undisturbed(const LoadedStudy& loaded) {
-    Store store = Store::create(at("whole.db"), loaded, {});
-    CompiledDesigns designs(loaded);
-    StudyLeader leader(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(leader, designs, 2, kNever));
-    return figures_in(loaded, store);
+  std::string path_of(const std::string& name) const { return folder_ / name; }
+  std::vector<double> run_uninterrupted(const LoadedStudy& loaded) {
+    Store store = Store::create(path_of("whole.db"), loaded, {});
+    DesignCache designs(loaded);
+    StudyScheduler scheduler(designs, &store, {}, {});
+    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    return all_estimates(loaded, store);
   }
-  test::Folder folder_;
+  test::TempDir folder_;
 };
 
-TEST_F(StoreInProcess, IsStoppedAndGoesOn) {
+TEST_F(StoreInProcess, ResumesAfterRepeatedInterruptions) {
   const LoadedStudy loaded = small_study();
-  const std::vector<double> whole = undisturbed(loaded);
-  Store::create(at("x.db"), loaded, {});
-  std::size_t stops = 0;
+  const std::vector<double> expected = run_uninterrupted(loaded);
+  Store::create(path_of("x.db"), loaded, {});
+  std::size_t stop_count = 0;
   while (true) {
-    Store store = Store::open(at("x.db"), Store::Access::write);
-    CompiledDesigns designs(loaded);
+    Store store = Store::open(path_of("x.db"), Store::Access::write);
+    DesignCache designs(loaded);
     std::atomic<bool> stop = false;
-    std::size_t told = 0;
-    StudyLeader leader(designs, &store, {}, [&](const StudyProgress&) { stop = ++told > 8; });
-    if (run_on_threads(leader, designs, 2, stop)) {
-      EXPECT_EQ(figures_in(loaded, store), whole);
+    std::size_t progress_calls = 0;
+    StudyScheduler scheduler(designs, &store, {},
+                             [&](const StudyProgress&) { stop = ++progress_calls > 8; });
+    if (run_on_threads(scheduler, designs, 2, stop)) {
+      EXPECT_EQ(all_estimates(loaded, store), expected);
       break;
     }
-    ASSERT_LT(++stops, 1000u);
+    ASSERT_LT(++stop_count, 1000u);
   }
-  EXPECT_GE(stops, 1u);
+  EXPECT_GE(stop_count, 1u);
 }
 
-TEST_F(StoreInProcess, HasOneWriter) {
+TEST_F(StoreInProcess, AllowsOnlyOneWriter) {
   const LoadedStudy loaded = small_study();
-  const Store first = Store::create(at("x.db"), loaded, {});
-  EXPECT_THROW(Store::open(at("x.db"), Store::Access::write), StoreError);
-  const Store reader = Store::open(at("x.db"), Store::Access::read);
+  const Store writer = Store::create(path_of("x.db"), loaded, {});
+  EXPECT_THROW(Store::open(path_of("x.db"), Store::Access::write), StoreError);
+  const Store reader = Store::open(path_of("x.db"), Store::Access::read);
   EXPECT_EQ(reader.texts().text, loaded.texts.text);
 }
 
-/// What a killed writer left beside a store that was then removed is not taken for blocks of the
-/// next one of that name, whether that is made or merged.
-TEST_F(StoreInProcess, IsNotHeirToWhatAnotherLeft) {
+/// A killed writer can leave a WAL file behind after its store is deleted. A store that is created
+/// or merged under the same name must not pick up blocks from that file.
+TEST_F(StoreInProcess, IgnoresTheStaleWalOfADeletedStore) {
   const LoadedStudy loaded = small_study();
-  const std::vector<double> whole = undisturbed(loaded);
+  const std::vector<double> expected = run_uninterrupted(loaded);
   {
-    Store store = Store::create(at("x.db"), loaded, {});
-    CompiledDesigns designs(loaded);
-    StudyLeader leader(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(leader, designs, 2, kNever));
-    ASSERT_GT(fs::file_size(at("x.db-wal")), 0u);
+    Store store = Store::create(path_of("x.db"), loaded, {});
+    DesignCache designs(loaded);
+    StudyScheduler scheduler(designs, &store, {}, {});
+    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    ASSERT_GT(fs::file_size(path_of("x.db-wal")), 0u);
     for (const char* name : {"new.db", "merged.db"}) {
-      fs::copy_file(at("x.db-wal"), at(std::string(name) + "-wal"));
+      fs::copy_file(path_of("x.db-wal"), path_of(std::string(name) + "-wal"));
     }
   }
-  const Store fresh = Store::create(at("new.db"), loaded, {});
-  EXPECT_EQ(fresh.plain_blocks(), 0u);
-  merge_stores(at("merged.db"), {Store::open(at("x.db"), Store::Access::read)}, {});
-  EXPECT_EQ(figures_in(loaded, Store::open(at("merged.db"), Store::Access::read)), whole);
-  EXPECT_THROW(Store::create(at("merged.db"), loaded, {}), StoreError);
-  EXPECT_EQ(figures_in(loaded, Store::open(at("merged.db"), Store::Access::read)), whole);
+  const Store fresh = Store::create(path_of("new.db"), loaded, {});
+  EXPECT_EQ(fresh.count_plain_blocks(), 0u);
+  merge_stores(path_of("merged.db"), {Store::open(path_of("x.db"), Store::Access::read)}, {});
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("merged.db"), Store::Access::read)),
+            expected);
+  EXPECT_THROW(Store::create(path_of("merged.db"), loaded, {}), StoreError);
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("merged.db"), Store::Access::read)),
+            expected);
 }
 
-TEST_F(StoreInProcess, RemovesWhatAKilledCreationLeft) {
-  std::ofstream(at("x.db.creating")) << "half a store";
-  std::ofstream(at("x.db.creating-journal")) << "half a journal";
-  Store::create(at("x.db"), small_study(), {});
+TEST_F(StoreInProcess, CleansUpAfterAKilledCreation) {
+  std::ofstream(path_of("x.db.creating")) << "half a store";
+  std::ofstream(path_of("x.db.creating-journal")) << "half a journal";
+  Store::create(path_of("x.db"), small_study(), {});
   EXPECT_EQ(std::distance(fs::directory_iterator(folder_.path()), fs::directory_iterator()), 1);
 }
 
-/// On a network file system a store has a rollback journal, and a kill leaves half a commit in it.
-TEST_F(StoreInProcess, RollsBackACommitThatWasCutOff) {
+/// On a network file system a store uses a rollback journal. A kill can leave a partial commit.
+TEST_F(StoreInProcess, RollsBackAnInterruptedCommit) {
   const LoadedStudy loaded = small_study();
-  const std::vector<double> whole = undisturbed(loaded);
-  sqlite3* file = nullptr;
-  ASSERT_EQ(sqlite3_open(at("whole.db").c_str(), &file), SQLITE_OK);
-  // With so small a cache the changed pages go to the file before the commit.
-  const char* const half =
+  const std::vector<double> expected = run_uninterrupted(loaded);
+  sqlite3* database = nullptr;
+  ASSERT_EQ(sqlite3_open(path_of("whole.db").c_str(), &database), SQLITE_OK);
+  // With a one-page cache, SQLite writes the changed pages to the file before the commit.
+  const char* const uncommitted_update =
       "PRAGMA cache_size = 1; BEGIN; UPDATE block SET summary = zeroblob(20000)";
-  ASSERT_EQ(sqlite3_exec(file, half, nullptr, nullptr, nullptr), SQLITE_OK);
+  ASSERT_EQ(sqlite3_exec(database, uncommitted_update, nullptr, nullptr, nullptr), SQLITE_OK);
   for (const char* name : {"read.db", "write.db"}) {
-    fs::copy_file(at("whole.db"), at(name));
-    fs::copy_file(at("whole.db-journal"), at(name) + "-journal");
+    fs::copy_file(path_of("whole.db"), path_of(name));
+    fs::copy_file(path_of("whole.db-journal"), path_of(name) + "-journal");
   }
-  sqlite3_close(file);
-  EXPECT_EQ(figures_in(loaded, Store::open(at("read.db"), Store::Access::read)), whole);
-  EXPECT_EQ(figures_in(loaded, Store::open(at("write.db"), Store::Access::write)), whole);
+  sqlite3_close(database);
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("read.db"), Store::Access::read)), expected);
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("write.db"), Store::Access::write)),
+            expected);
 }
 
-/// A colleague's study, an archive: nothing may be written there.
-TEST_F(StoreInProcess, IsReadWhereNothingMayBeWritten) {
+/// A colleague's store or an archived one may be in a read-only directory.
+TEST_F(StoreInProcess, CanBeReadFromAReadOnlyDirectory) {
   const LoadedStudy loaded = small_study();
-  const std::vector<double> whole = undisturbed(loaded);
-  EXPECT_FALSE(fs::exists(at("whole.db-wal")));
-  EXPECT_FALSE(fs::exists(at("whole.db.lock")));
+  const std::vector<double> expected = run_uninterrupted(loaded);
+  EXPECT_FALSE(fs::exists(path_of("whole.db-wal")));
+  EXPECT_FALSE(fs::exists(path_of("whole.db.lock")));
   fs::permissions(folder_.path(), fs::perms{0555});
-  fs::permissions(at("whole.db"), fs::perms{0444});
+  fs::permissions(path_of("whole.db"), fs::perms{0444});
   constexpr uid_t kNobody = 65534;
-  const uid_t self = ::geteuid();
-  ASSERT_EQ(::seteuid(self == 0 ? kNobody : self), 0);  // root may write everywhere
-  EXPECT_NE(::access(at("new").c_str(), W_OK), 0);
-  EXPECT_EQ(figures_in(loaded, Store::open(at("whole.db"), Store::Access::read)), whole);
-  ASSERT_EQ(::seteuid(self), 0);
+  const uid_t original_uid = ::geteuid();
+  // Root ignores file permissions, so switch to an unprivileged user.
+  ASSERT_EQ(::seteuid(original_uid == 0 ? kNobody : original_uid), 0);
+  EXPECT_NE(::access(path_of("new").c_str(), W_OK), 0);
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("whole.db"), Store::Access::read)), expected);
+  ASSERT_EQ(::seteuid(original_uid), 0);
   fs::permissions(folder_.path(), fs::perms::owner_all);
 }
 
-/// Over NFS flock(2) is a lock of the whole file that SQLite's own exclude.
-TEST_F(StoreInProcess, LeavesTheFileItselfToSqlite) {
+/// On NFS, flock(2) locks the whole file and would conflict with SQLite's own locks.
+TEST_F(StoreInProcess, DoesNotFlockTheDatabaseFile) {
   const LoadedStudy loaded = small_study();
-  const Store writer = Store::create(at("x.db"), loaded, {});
-  const int file = ::open(at("x.db").c_str(), O_RDWR | O_CLOEXEC);
+  const Store writer = Store::create(path_of("x.db"), loaded, {});
+  const int file = ::open(path_of("x.db").c_str(), O_RDWR | O_CLOEXEC);
   EXPECT_EQ(flock(file, LOCK_EX | LOCK_NB), 0);
   ::close(file);
 }
 
-TEST_F(StoreInProcess, PartsMergeInAnyOrder) {
+TEST_F(StoreInProcess, ShardsMergeInAnyOrder) {
   const LoadedStudy loaded = small_study();
-  const std::vector<double> whole = undisturbed(loaded);
+  const std::vector<double> expected = run_uninterrupted(loaded);
   for (const std::uint32_t i : {1U, 2U, 3U, 4U}) {
-    Store store = Store::create(at("part-" + std::to_string(i)), loaded, {i, 4});
-    CompiledDesigns designs(loaded);
-    StudyLeader leader(designs, &store, {i, 4}, {});
-    EXPECT_TRUE(run_on_threads(leader, designs, 2, kNever));
-    // A part of everything, and not more than there is.
-    EXPECT_GT(leader.progress().blocks_done, 0u);
-    EXPECT_EQ(leader.progress().blocks_done, *leader.progress().blocks_at_most);
+    Store store = Store::create(path_of("part-" + std::to_string(i)), loaded, {i, 4});
+    DesignCache designs(loaded);
+    StudyScheduler scheduler(designs, &store, {i, 4}, {});
+    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    // Each shard has some work, and finishes exactly its own share.
+    EXPECT_GT(scheduler.progress().blocks_done, 0u);
+    EXPECT_EQ(scheduler.progress().blocks_done, *scheduler.progress().max_blocks);
   }
-  std::vector<Store> parts;
+  std::vector<Store> shards;
   for (const char* i : {"3", "1", "4", "2", "1"}) {
-    parts.push_back(Store::open(at(std::string("part-") + i), Store::Access::read));
+    shards.push_back(Store::open(path_of(std::string("part-") + i), Store::Access::read));
   }
-  merge_stores(at("all.db"), parts, {});
-  EXPECT_EQ(figures_in(loaded, Store::open(at("all.db"), Store::Access::read)), whole);
+  merge_stores(path_of("all.db"), shards, {});
+  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("all.db"), Store::Access::read)), expected);
 }
 
-TEST_F(StoreInProcess, HasTheFilesThatItWasBegunWith) {
-  const auto write = [&](const char* name, const char* text) { std::ofstream(at(name)) << text; };
-  write("slow.csv", "2d\n3d\n");
-  write("fast.csv", "2h\n4h\n9h\n");
-  write(
+TEST_F(StoreInProcess, KeepsACopyOfItsDataFiles) {
+  const auto write_file = [&](const char* name, const char* text) {
+    std::ofstream(path_of(name)) << text;
+  };
+  write_file("slow.csv", "2d\n3d\n");
+  write_file("fast.csv", "2h\n4h\n9h\n");
+  write_file(
       "base.yaml",
       "nines: 1\n"
       "components:\n"
@@ -197,61 +204,62 @@ TEST_F(StoreInProcess, HasTheFilesThatItWasBegunWith) {
       "  web: {kind: node, failures: {f: {mttf: 30d, time_to_repair: empirical(file=slow.csv)}}}\n"
       "groups: {all: {policy: active_active, members: web}}\n"
       "services: {site: {from: users, through: all}}\n");
-  write("repair.yaml",
-        "nines-study: 1\n"
-        "topology: base.yaml\n"
-        "factors: {repair: {path: components.web.failures.f.time_to_repair,\n"
-        "                   values: [empirical(file=slow.csv), empirical(file=fast.csv)]}}\n"
-        "runs: 640\n");
-  LoadedStudy loaded = load_study_file(at("repair.yaml"));
-  ASSERT_TRUE(loaded.study) << render(loaded);
-  ASSERT_EQ(invalid_designs(loaded), "");
-  const std::vector<double> whole = undisturbed(loaded);
-  Store::create(at("x.db"), loaded, {});
-  write("slow.csv", "5d\n");
-  fs::remove(at("fast.csv"));
+  write_file("repair.yaml",
+             "nines-study: 1\n"
+             "topology: base.yaml\n"
+             "factors: {repair: {path: components.web.failures.f.time_to_repair,\n"
+             "                   values: [empirical(file=slow.csv), empirical(file=fast.csv)]}}\n"
+             "runs: 640\n");
+  LoadedStudy loaded = load_study_file(path_of("repair.yaml"));
+  ASSERT_TRUE(loaded.study) << format_study_errors(loaded);
+  ASSERT_EQ(validate_designs(loaded), "");
+  const std::vector<double> expected = run_uninterrupted(loaded);
+  Store::create(path_of("x.db"), loaded, {});
+  write_file("slow.csv", "5d\n");
+  fs::remove(path_of("fast.csv"));
   {
-    Store store = Store::open(at("x.db"), Store::Access::write);
-    const LoadedStudy again = load_study(store.texts());
-    ASSERT_TRUE(again.study) << render(again);
-    CompiledDesigns designs(again);
-    StudyLeader leader(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(leader, designs, 2, kNever));
-    EXPECT_EQ(figures_in(again, store), whole);
+    Store store = Store::open(path_of("x.db"), Store::Access::write);
+    const LoadedStudy reloaded = load_study(store.texts());
+    ASSERT_TRUE(reloaded.study) << format_study_errors(reloaded);
+    DesignCache designs(reloaded);
+    StudyScheduler scheduler(designs, &store, {}, {});
+    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    EXPECT_EQ(all_estimates(reloaded, store), expected);
   }
-  // Begun now it is another study, though all texts are the same.
-  write("fast.csv", "2h\n4h\n9h\n");
-  LoadedStudy changed = load_study_file(at("repair.yaml"));
-  ASSERT_EQ(invalid_designs(changed), "");
-  const Store other = Store::create(at("y.db"), changed, {});
-  EXPECT_THROW(
-      merge_stores(at("all.db"), {other, Store::open(at("x.db"), Store::Access::read)}, {}),
-      StoreError);
+  // slow.csv has changed, so this is now a different study, although the YAML is the same.
+  write_file("fast.csv", "2h\n4h\n9h\n");
+  LoadedStudy changed = load_study_file(path_of("repair.yaml"));
+  ASSERT_EQ(validate_designs(changed), "");
+  const Store other = Store::create(path_of("y.db"), changed, {});
+  EXPECT_THROW(merge_stores(path_of("all.db"),
+                            {other, Store::open(path_of("x.db"), Store::Access::read)}, {}),
+               StoreError);
 }
 
-/// A store of an earlier release, which has no word on doubt, ends where that release ended it.
-TEST(Stores, KeepTheRuleByWhichTheyStop) {
-  const test::Folder folder;
+/// A store from an earlier release has no `precise` key. It keeps that release's stopping rule,
+/// which ignores sampling warnings.
+TEST(Store, OldStoreKeepsItsStoppingRule) {
+  const test::TempDir folder;
   const std::string path = folder / "x.db";
-  const LoadedStudy loaded = load_study_file((kFiles / "precise.yaml").string());
+  const LoadedStudy loaded = load_study_file((kTestFileDir / "precise.yaml").string());
   Store::create(path, loaded, {});
-  const auto ends_in_doubt = [&] {
-    const LoadedStudy again = load_study(Store::open(path, Store::Access::read).texts());
-    return again.study->campaign.ends_in_doubt;
+  const auto stops_despite_warnings = [&] {
+    const LoadedStudy reloaded = load_study(Store::open(path, Store::Access::read).texts());
+    return reloaded.study->campaign.uses_legacy_stopping;
   };
-  EXPECT_FALSE(ends_in_doubt());
+  EXPECT_FALSE(stops_despite_warnings());
   sqlite3* database = nullptr;
   ASSERT_EQ(sqlite3_open(path.c_str(), &database), SQLITE_OK);
   ASSERT_EQ(
       sqlite3_exec(database, "DELETE FROM study WHERE key = 'precise'", nullptr, nullptr, nullptr),
       SQLITE_OK);
   sqlite3_close(database);
-  EXPECT_TRUE(ends_in_doubt());
+  EXPECT_TRUE(stops_despite_warnings());
 }
 
-/// The runs have seen no fire. A store of an earlier release keeps the interval that it had.
-TEST(Stores, WidenDifferencesByWarningsUnlessTheyAreOlder) {
-  const auto is_sure = [](bool is_new) {
+/// The runs observe no fire, so a warning widens the difference. An old store keeps its interval.
+TEST(Store, WarningsWidenDifferencesExceptInOldStores) {
+  const auto is_significant = [](bool is_current_format) {
     StudyTexts texts;
     texts.path = "test.yaml";
     texts.topology_path = "base.yaml";
@@ -265,45 +273,45 @@ components:
   n: {kind: node, failures: {crash: {mttf: 9d, mttr: 2s}, fire: {mttf: 200000y, mttr: 200d}}}
 groups: {g: {policy: active_active, members: n}}
 services: {s: {from: users, through: g}})";
-    texts.warnings_widen_differences = is_new;
+    texts.warnings_widen_differences = is_current_format;
     const LoadedStudy loaded = load_study(std::move(texts));
-    const test::Folder folder;
+    const test::TempDir folder;
     Store store = Store::create(folder / "x.db", loaded, {});
-    CompiledDesigns designs(loaded);
-    StudyLeader leader(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(leader, designs, 1, std::atomic<bool>(false)));
-    return answer_of(designs, store).designs.at(1).differences.front().sure();
+    DesignCache designs(loaded);
+    StudyScheduler scheduler(designs, &store, {}, {});
+    EXPECT_TRUE(run_on_threads(scheduler, designs, 1, std::atomic<bool>(false)));
+    return estimate_study(designs, store).designs.at(1).differences.front().is_significant();
   };
-  EXPECT_FALSE(is_sure(true));
-  EXPECT_TRUE(is_sure(false));
+  EXPECT_FALSE(is_significant(true));
+  EXPECT_TRUE(is_significant(false));
 }
 
-/// What leaves a process comes back the same, for every topology of the library.
-TEST(Summaries, AreTheSameAfterAWayAsBytes) {
+/// For every library topology, a deserialised summary gives the same estimates as the original.
+TEST(SummarySerialisation, RoundTripPreservesAllEstimates) {
   for (const std::string& name : library_names()) {
-    const Loaded loaded = load_topology_file(library_path(name));
+    const LoadResult loaded = load_topology_file(library_path(name));
     const auto system = compile(*loaded.topology);
-    const auto again = compile(*loaded.topology);
-    Campaign campaign = campaign_for(*loaded.topology);
+    const auto other_system = compile(*loaded.topology);
+    Campaign campaign = default_campaign(*loaded.topology);
     campaign.horizon_s = 30 * 86400.0;
-    const WarmUp none = prepare(*system, campaign);
-    const auto worker = make_worker(*system, campaign, none);
-    const std::atomic<bool> never{false};
-    Outcome direct;
-    Outcome by_bytes;
-    LawsInUse laws;
+    const WarmUp no_warm_up = prepare_campaign(*system, campaign);
+    const auto worker = make_worker(*system, campaign, no_warm_up);
+    const std::atomic<bool> not_cancelled{false};
+    CampaignOutcome direct;
+    CampaignOutcome via_bytes;
+    ResponseEncoder encoder;
     for (std::uint32_t b = 0; b < 2; ++b) {
-      const auto block = worker->block(b * kRunsPerBlock, 16, never);
+      const auto block = worker->simulate_block(b * kRunsPerBlock, 16, not_cancelled);
       const auto& summary = static_cast<const RunsSummary&>(*block.summary);
       direct.summary.merge(summary);
-      add_laws(laws.fresh(summary, system->services), again->services);
-      const std::string bytes = to_bytes(summary);
-      const RunsSummary read = from_bytes(bytes);
-      EXPECT_EQ(to_bytes(read), bytes) << name;
-      by_bytes.summary.merge(read);
+      decode_responses(encoder.encode_new(summary, system->services), other_system->services);
+      const std::string bytes = serialize_summary(summary);
+      const RunsSummary decoded = deserialize_summary(bytes);
+      EXPECT_EQ(serialize_summary(decoded), bytes) << name;
+      via_bytes.summary.merge(decoded);
     }
-    const auto a = figures_of(estimate(*system, campaign, direct));
-    const auto b = figures_of(estimate(*again, campaign, by_bytes));
+    const auto a = flatten_estimates(estimate(*system, campaign, direct));
+    const auto b = flatten_estimates(estimate(*other_system, campaign, via_bytes));
     ASSERT_EQ(a.size(), b.size()) << name;
     for (std::size_t i = 0; i < a.size(); ++i) {
       EXPECT_EQ(a[i].measure, b[i].measure) << name;
@@ -313,24 +321,25 @@ TEST(Summaries, AreTheSameAfterAWayAsBytes) {
   }
 }
 
-TEST(Summaries, ThatAreDamagedAreRefused) {
-  const Loaded loaded = load_topology_file((kFiles / "pair.yaml").string());
+TEST(SummarySerialisation, RejectsCorruptBytes) {
+  const LoadResult loaded = load_topology_file((kTestFileDir / "pair.yaml").string());
   const auto system = compile(*loaded.topology);
-  const Campaign campaign = campaign_for(*loaded.topology);
-  const WarmUp none = prepare(*system, campaign);
-  const std::atomic<bool> never{false};
-  const auto block = make_worker(*system, campaign, none)->block(0, 4, never);
-  const std::string bytes = to_bytes(static_cast<const RunsSummary&>(*block.summary));
-  EXPECT_THROW(from_bytes(bytes.substr(0, bytes.size() - 1)), std::runtime_error);
-  EXPECT_THROW(from_bytes(bytes + "x"), std::runtime_error);
-  EXPECT_THROW(from_bytes(""), std::runtime_error);
-  // Whatever else is wrong: refused or read, never worse.
+  const Campaign campaign = default_campaign(*loaded.topology);
+  const WarmUp no_warm_up = prepare_campaign(*system, campaign);
+  const std::atomic<bool> not_cancelled{false};
+  const auto block =
+      make_worker(*system, campaign, no_warm_up)->simulate_block(0, 4, not_cancelled);
+  const std::string bytes = serialize_summary(static_cast<const RunsSummary&>(*block.summary));
+  EXPECT_THROW(deserialize_summary(bytes.substr(0, bytes.size() - 1)), std::runtime_error);
+  EXPECT_THROW(deserialize_summary(bytes + "x"), std::runtime_error);
+  EXPECT_THROW(deserialize_summary(""), std::runtime_error);
+  // After a random byte is changed, deserialisation may succeed or throw, but must not crash.
   std::mt19937 random(1);
   for (int i = 0; i < 2000; ++i) {
-    std::string wrong = bytes;
-    wrong[random() % wrong.size()] = static_cast<char>(random());
+    std::string corrupted = bytes;
+    corrupted[random() % corrupted.size()] = static_cast<char>(random());
     try {
-      from_bytes(wrong);
+      deserialize_summary(corrupted);
     } catch (const std::runtime_error&) {
     }
   }

@@ -1,0 +1,386 @@
+#include "engine/solve/minimal_sets.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/interrupted.hpp"
+
+namespace nines {
+namespace {
+
+/// Returns `sets` without duplicates and without any set that contains another.
+std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
+  std::sort(sets.begin(), sets.end(), [](const ElementSet& a, const ElementSet& b) {
+    return a.size() != b.size() ? a.size() < b.size() : a < b;
+  });
+  std::vector<ElementSet> kept;
+  std::vector<std::uint64_t> masks;  // bit (element % 64) of each kept set: a fast subset filter
+  for (ElementSet& set : sets) {
+    std::uint64_t mask = 0;
+    for (const std::uint32_t element : set) mask |= std::uint64_t{1} << (element % 64);
+    bool is_superset = false;
+    for (std::size_t i = 0; i < kept.size() && !is_superset; ++i) {
+      is_superset = (masks[i] & ~mask) == 0 &&
+                    std::includes(set.begin(), set.end(), kept[i].begin(), kept[i].end());
+    }
+    if (is_superset) continue;
+    kept.push_back(std::move(set));
+    masks.push_back(mask);
+  }
+  return kept;
+}
+
+/// Relates sets of elements that differ only by swaps of symmetric blocks.
+class BlockSymmetry {
+ public:
+  BlockSymmetry(std::size_t element_count, const std::vector<SymmetricBlocks>& symmetries)
+      : symmetries_(symmetries), positions_(element_count) {
+    for (std::uint32_t symmetry = 0; symmetry < symmetries.size(); ++symmetry) {
+      for (std::uint32_t block = 0; block < symmetries[symmetry].size(); ++block) {
+        for (std::uint32_t i = 0; i < symmetries[symmetry][block].size(); ++i) {
+          positions_[symmetries[symmetry][block][i]].push_back({symmetry, block, i});
+        }
+      }
+    }
+  }
+
+  /// Returns the equivalent of `element` in the earliest possible blocks. Swaps only blocks that
+  /// have no element in `down`, so `down` is unchanged.
+  std::uint32_t canonical_element(std::uint32_t element, const ElementSet& down) const {
+    constexpr int kMaxSteps = 64;  // safe to stop early: every step gives an equivalent element
+    bool changed = true;
+    for (int step = 0; changed && step < kMaxSteps; ++step) {
+      changed = false;
+      for (const BlockPosition& position : positions_[element]) {
+        const SymmetricBlocks& blocks = symmetries_[position.symmetry];
+        if (has_down_element(blocks[position.block], down)) continue;
+        std::uint32_t first = 0;
+        while (has_down_element(blocks[first], down)) ++first;
+        if (first == position.block) continue;
+        element = blocks[first][position.offset];
+        changed = true;
+        break;
+      }
+    }
+    return element;
+  }
+
+  /// Marks `element` and its equivalents under swaps of blocks that are entirely `up`.
+  void mark_symmetric(std::uint32_t element, const std::vector<std::uint8_t>& up,
+                      std::vector<std::uint8_t>& marked) const {
+    const auto is_all_up = [&](const ElementSet& block) {
+      return std::all_of(block.begin(), block.end(), [&](std::uint32_t e) { return up[e] != 0; });
+    };
+    std::set<std::pair<std::uint32_t, std::uint32_t>> visited;  // (symmetry, offset in block)
+    std::vector<std::uint32_t> stack{element};
+    marked[element] = 1;
+    while (!stack.empty()) {
+      const std::uint32_t current = stack.back();
+      stack.pop_back();
+      for (const BlockPosition& position : positions_[current]) {
+        const SymmetricBlocks& blocks = symmetries_[position.symmetry];
+        if (!is_all_up(blocks[position.block]) ||
+            !visited.insert({position.symmetry, position.offset}).second)
+          continue;
+        for (const ElementSet& block : blocks) {
+          if (marked[block[position.offset]] != 0 || !is_all_up(block)) continue;
+          marked[block[position.offset]] = 1;
+          stack.push_back(block[position.offset]);
+        }
+      }
+    }
+  }
+
+  /// Adds all symmetric images of `sets`; returns false on reaching `max_sets`. Swaps of
+  /// neighbouring blocks generate every permutation.
+  bool add_symmetric_sets(std::set<ElementSet>& sets, std::size_t max_sets) const {
+    std::vector<ElementSet> stack(sets.begin(), sets.end());
+    while (!stack.empty()) {
+      const ElementSet set = std::move(stack.back());
+      stack.pop_back();
+      for (const std::uint32_t element : set) {
+        for (const BlockPosition& position : positions_[element]) {
+          for (const std::uint32_t neighbour : {position.block - 1, position.block + 1}) {
+            // also catches block 0 - 1, which wraps
+            if (neighbour >= symmetries_[position.symmetry].size()) continue;
+            ElementSet swapped = swap_blocks(set, symmetries_[position.symmetry][position.block],
+                                             symmetries_[position.symmetry][neighbour]);
+            if (!sets.insert(swapped).second) continue;
+            if (sets.size() >= max_sets) return false;
+            stack.push_back(std::move(swapped));
+          }
+        }
+      }
+    }
+    return true;
+  }
+
+ private:
+  struct BlockPosition {
+    std::uint32_t symmetry, block, offset;
+  };
+
+  static bool has_down_element(const ElementSet& block, const ElementSet& down) {
+    return std::any_of(block.begin(), block.end(), [&](std::uint32_t element) {
+      return std::binary_search(down.begin(), down.end(), element);
+    });
+  }
+
+  static ElementSet swap_blocks(ElementSet set, const ElementSet& a, const ElementSet& b) {
+    for (std::uint32_t& element : set) {
+      for (std::size_t i = 0; i < a.size(); ++i) {
+        if (element == a[i] || element == b[i]) {
+          element = element == a[i] ? b[i] : a[i];
+          break;
+        }
+      }
+    }
+    std::sort(set.begin(), set.end());
+    return set;
+  }
+
+  const std::vector<SymmetricBlocks>& symmetries_;
+  std::vector<std::vector<BlockPosition>> positions_;  ///< by element: the blocks that contain it
+};
+
+class CutSetSearch {
+ public:
+  CutSetSearch(std::size_t element_count, const IsAvailableFn& is_available, std::size_t max_order,
+               std::size_t max_sets, const std::vector<SymmetricBlocks>& symmetries)
+      : is_available_(is_available),
+        symmetry_(element_count, symmetries),
+        max_order_(max_order),
+        max_sets_(max_sets),
+        element_up_(element_count, 1) {}
+
+  MinimalSets run() {
+    MinimalSets result;
+    try {
+      search(result.searched_order);
+      if (!symmetry_.add_symmetric_sets(cut_sets_, max_sets_)) is_complete_ = false;
+      result.is_complete = is_complete_ || verify_complete();
+    } catch (const Interrupted&) {
+      symmetry_.add_symmetric_sets(cut_sets_, max_sets_);
+      result.is_complete = false;
+      result.was_interrupted = true;
+    }
+    result.sets.assign(cut_sets_.begin(), cut_sets_.end());
+    std::stable_sort(result.sets.begin(), result.sets.end(),
+                     [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    return result;
+  }
+
+ private:
+  /// Searches breadth-first by order. A candidate is a set that is not yet a cut; any cut set that
+  /// contains it also contains an element of each surviving path.
+  void search(std::size_t& searched_order) {
+    std::vector<ElementSet> candidates;
+    if (is_available_(element_up_)) candidates.emplace_back();
+    while (searched_order < max_order_ && !candidates.empty()) {
+      std::vector<ElementSet> next_candidates;
+      for (const ElementSet& down : candidates) {
+        if (cut_sets_.size() >= max_sets_) {
+          is_complete_ = false;
+          return;
+        }
+        for (const std::uint32_t element : down) element_up_[element] = 0;
+        extend_candidate(down, next_candidates);
+        for (const std::uint32_t element : down) element_up_[element] = 1;
+      }
+      candidates = std::move(next_candidates);
+      ++searched_order;
+    }
+    if (candidates.empty()) {
+      searched_order = max_order_;
+    } else if (!is_available_(std::vector<std::uint8_t>(element_up_.size(), 0))) {
+      is_complete_ = false;  // larger cut sets may exist
+    }
+  }
+
+  void extend_candidate(const ElementSet& down, std::vector<ElementSet>& next_candidates) {
+    // empty if the system is available with everything down
+    const ElementSet path = find_surviving_path();
+    for (const std::uint32_t path_element : path) {
+      const std::uint32_t element = symmetry_.canonical_element(path_element, down);
+      ElementSet next = down;
+      next.insert(std::lower_bound(next.begin(), next.end(), element), element);
+      if (!visited_.insert(next).second) continue;
+      element_up_[element] = 0;
+      if (is_available_(element_up_)) {
+        next_candidates.push_back(next);
+      } else if (is_minimal(next)) {
+        cut_sets_.insert(next);
+      }
+      element_up_[element] = 1;
+    }
+  }
+
+  bool is_minimal(const ElementSet& cut) {
+    return std::all_of(cut.begin(), cut.end(), [&](std::uint32_t element) {
+      element_up_[element] = 1;
+      const bool is_needed = is_available_(element_up_);
+      element_up_[element] = 0;
+      return is_needed;
+    });
+  }
+
+  /// Returns true if no cut set is missing: the system is available whenever a minimal hitting set
+  /// of the found cut sets is up. Returns false if there are too many hitting sets to check.
+  bool verify_complete() const {
+    constexpr std::size_t kMaxHittingSets = 2'000;
+    if (cut_sets_.size() >= max_sets_ || cut_sets_.empty()) return false;
+    std::vector<ElementSet> hitting_sets{{}};
+    for (const ElementSet& cut : cut_sets_) {
+      std::vector<ElementSet> next;
+      for (const ElementSet& set : hitting_sets) {
+        const bool hits_cut = std::any_of(cut.begin(), cut.end(), [&](std::uint32_t element) {
+          return std::binary_search(set.begin(), set.end(), element);
+        });
+        if (hits_cut) {
+          next.push_back(set);
+          continue;
+        }
+        for (const std::uint32_t element : cut) {
+          ElementSet larger = set;
+          larger.insert(std::lower_bound(larger.begin(), larger.end(), element), element);
+          next.push_back(std::move(larger));
+        }
+      }
+      hitting_sets = remove_supersets(std::move(next));
+      if (hitting_sets.size() > kMaxHittingSets) return false;
+    }
+    return std::all_of(hitting_sets.begin(), hitting_sets.end(), [&](const ElementSet& set) {
+      std::vector<std::uint8_t> up(element_up_.size(), 0);
+      for (const std::uint32_t element : set) up[element] = 1;
+      return is_available_(up);
+    });
+  }
+
+  /// Returns a minimal path set among the elements that are up: a known one if possible, otherwise
+  /// one found by removing unneeded elements.
+  ElementSet find_surviving_path() {
+    for (const ElementSet& path : known_paths_) {
+      if (std::all_of(path.begin(), path.end(),
+                      [&](std::uint32_t e) { return element_up_[e] != 0; })) {
+        return path;
+      }
+    }
+    std::vector<std::uint8_t> kept = element_up_;
+    std::vector<std::uint8_t> needed(kept.size(), 0);
+    // adaptive: in a large pool, most elements are unneeded or all are needed
+    std::size_t batch_size = 1;
+    for (std::size_t i = 0; i < kept.size();) {
+      if (kept[i] == 0 || needed[i] != 0) {
+        ++i;
+        continue;
+      }
+      const std::vector<std::uint8_t> before = kept;
+      std::size_t end = i;
+      for (std::size_t removed = 0; end < kept.size() && removed < batch_size && needed[end] == 0;
+           ++end) {
+        removed += kept[end];
+        kept[end] = 0;
+      }
+      if (is_available_(kept)) {
+        i = end;
+        batch_size *= 2;
+      } else {
+        kept = before;
+        if (batch_size == 1) symmetry_.mark_symmetric(static_cast<std::uint32_t>(i), kept, needed);
+        batch_size = std::max<std::size_t>(1, batch_size / 2);
+      }
+    }
+    ElementSet path;
+    for (std::uint32_t i = 0; i < kept.size(); ++i) {
+      if (kept[i] != 0) path.push_back(i);
+    }
+    known_paths_.push_back(path);
+    return path;
+  }
+
+  const IsAvailableFn& is_available_;
+  BlockSymmetry symmetry_;
+  std::size_t max_order_;
+  std::size_t max_sets_;
+  std::vector<std::uint8_t> element_up_;
+  std::set<ElementSet> visited_;
+  std::set<ElementSet> cut_sets_;
+  std::vector<ElementSet> known_paths_;
+  bool is_complete_ = true;
+};
+
+class CutSetProbability {
+ public:
+  explicit CutSetProbability(const std::vector<double>& down_probability)
+      : down_probability_(down_probability) {}
+
+  double probability(const std::vector<ElementSet>& sets) {
+    if (sets.empty()) return 0.0;
+    if (sets.front().empty()) return 1.0;
+    if (sets.size() == 1) {
+      double product = 1.0;
+      for (const std::uint32_t element : sets.front()) product *= down_probability_[element];
+      return product;
+    }
+    const auto cached = cache_.find(sets);
+    if (cached != cache_.end()) return cached->second;
+    std::map<std::uint32_t, std::size_t> counts;
+    for (const ElementSet& set : sets) {
+      for (const std::uint32_t element : set) ++counts[element];
+    }
+    const std::uint32_t pivot =
+        std::max_element(counts.begin(), counts.end(), [](const auto& a, const auto& b) {
+          return a.second < b.second;
+        })->first;
+    std::vector<ElementSet> if_down;
+    std::vector<ElementSet> if_up;
+    for (const ElementSet& set : sets) {
+      const auto it = std::find(set.begin(), set.end(), pivot);
+      if (it == set.end()) {
+        if_up.push_back(set);
+        if_down.push_back(set);
+      } else {
+        ElementSet rest = set;
+        rest.erase(rest.begin() + (it - set.begin()));
+        if_down.push_back(std::move(rest));
+      }
+    }
+    const double q = down_probability_[pivot];
+    const double result =
+        q * probability(remove_supersets(std::move(if_down))) + (1.0 - q) * probability(if_up);
+    cache_[sets] = result;
+    return result;
+  }
+
+ private:
+  const std::vector<double>& down_probability_;
+  std::map<std::vector<ElementSet>, double> cache_;
+};
+
+}  // namespace
+
+MinimalSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
+                              std::size_t max_order, std::size_t max_sets,
+                              const std::vector<SymmetricBlocks>& symmetries) {
+  return CutSetSearch(element_count, is_available, max_order, max_sets, symmetries).run();
+}
+
+MinimalSets find_minimal_paths(std::size_t element_count, const IsAvailableFn& is_available,
+                               std::size_t max_order, std::size_t max_sets,
+                               const std::vector<SymmetricBlocks>& symmetries) {
+  // The dual function is dual(x) = !is_available(!x).
+  const IsAvailableFn dual = [&](const std::vector<std::uint8_t>& up) {
+    std::vector<std::uint8_t> inverted(up.size());
+    for (std::size_t i = 0; i < up.size(); ++i) inverted[i] = up[i] == 0 ? 1 : 0;
+    return !is_available(inverted);
+  };
+  return CutSetSearch(element_count, dual, max_order, max_sets, symmetries).run();
+}
+
+double probability_of_any_cut(const std::vector<ElementSet>& sets,
+                              const std::vector<double>& down_probability) {
+  return CutSetProbability(down_probability).probability(remove_supersets(sets));
+}
+
+}  // namespace nines

@@ -1,0 +1,562 @@
+#include "gui/charts/chart_view.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <stdexcept>
+
+#include <QAreaSeries>
+#include <QCategoryAxis>
+#include <QChart>
+#include <QClipboard>
+#include <QContextMenuEvent>
+#include <QFile>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QGraphicsLayout>
+#include <QGraphicsScene>
+#include <QGuiApplication>
+#include <QImage>
+#include <QLegendMarker>
+#include <QLineSeries>
+#include <QMenu>
+#include <QMessageBox>
+#include <QPdfWriter>
+#include <QPrintDialog>
+#include <QPrinter>
+#include <QSvgGenerator>
+
+#include "gui/charts/tr_context.hpp"
+#include "gui/style/formatting.hpp"
+
+namespace nines::gui {
+namespace {
+
+constexpr int kMaxTicks = 7;
+constexpr std::size_t kMaxPoints = 2000;
+
+/// Returns the plot coordinate of `value`: its log10 on a logarithmic axis, else the value itself.
+double axis_coordinate(const ChartAxis& axis, double value) {
+  return axis.is_logarithmic ? std::log10(std::max(value, 1e-300)) : value;
+}
+
+struct AxisRange {
+  double low = 0.0;
+  double high = 1.0;
+};
+
+AxisRange compute_axis_range(const ChartAxis& axis, const std::vector<double>& values) {
+  if (!axis.categories.empty()) return {-0.5, static_cast<double>(axis.categories.size()) - 0.5};
+  AxisRange range{1e300, -1e300};
+  for (const double v : values) {
+    if (!std::isfinite(v) || (axis.is_logarithmic && v <= 0)) continue;
+    range.low = std::min(range.low, axis_coordinate(axis, v));
+    range.high = std::max(range.high, axis_coordinate(axis, v));
+  }
+  if (range.low > range.high) range = {0.0, 1.0};
+  const double padding = 0.04 * (range.high - range.low);
+  if (axis.is_logarithmic || range.low < 0) range.low -= padding;
+  range.high += padding;
+  if (axis.min) range.low = axis_coordinate(axis, *axis.min);
+  if (axis.max) range.high = axis_coordinate(axis, *axis.max);
+  if (!(range.high > range.low)) {
+    const double half_span = range.low == 0 ? 0.5 : 0.1 * std::abs(range.low);
+    range.low -= axis.min ? 0.0 : half_span;
+    range.high += half_span;
+  }
+  return range;
+}
+
+/// Returns round tick values in `range`: powers of ten times 1, 2 or 5, or round durations.
+std::vector<double> compute_ticks(const ChartAxis& axis, AxisRange range) {
+  std::vector<double> ticks;
+  if (axis.is_logarithmic) {
+    static const std::vector<double> kTimeTicks_s{
+        1e-6, 1e-5, 1e-4,  1e-3,  0.01,   0.1,      1,         10,        60,
+        600,  3600, 36000, 86400, 864000, 31536000, 315360000, 3153600000};
+    if (axis.unit == DisplayUnit::duration) {
+      ticks = kTimeTicks_s;
+    } else {
+      for (int e = -15; e <= 15; ++e) ticks.push_back(std::pow(10.0, e));
+    }
+    std::erase_if(ticks, [&](double t) {
+      return std::log10(t) < range.low - 1e-9 || std::log10(t) > range.high + 1e-9;
+    });
+    while (ticks.size() > kMaxTicks) {
+      std::vector<double> every_other;
+      for (std::size_t i = 0; i < ticks.size(); i += 2) every_other.push_back(ticks[i]);
+      ticks = std::move(every_other);
+    }
+    return ticks;
+  }
+  const double span = range.high - range.low;
+  double step = std::pow(10.0, std::floor(std::log10(span / 5.0)));
+  for (const double factor : {2.0, 2.5, 2.0}) {
+    if (span / step <= kMaxTicks - 1) break;
+    step *= factor;
+  }
+  if (axis.unit == DisplayUnit::duration && span > 10) {
+    for (const double s : {1.0,        2.0,        5.0,        10.0,        15.0,       30.0,
+                           60.0,       120.0,      300.0,      600.0,       900.0,      1800.0,
+                           3600.0,     7200.0,     10800.0,    21600.0,     43200.0,    86400.0,
+                           172800.0,   432000.0,   864000.0,   1728000.0,   5184000.0,  7776000.0,
+                           15552000.0, 31536000.0, 63072000.0, 157680000.0, 315360000.0}) {
+      step = s;
+      if (span / s <= kMaxTicks - 1) break;
+    }
+  }
+  for (double t = std::ceil(range.low / step - 1e-9) * step; t <= range.high + 1e-9 * step;
+       t += step) {
+    ticks.push_back(std::abs(t) < 1e-9 * step ? 0.0 : t);
+  }
+  return ticks;
+}
+
+/// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.
+class ChartOverlay final : public QGraphicsObject {
+ public:
+  ChartOverlay(QChart& chart, const Chart& data, const Theme& theme, QAbstractSeries* series)
+      : QGraphicsObject(&chart), chart_(chart), data_(data), theme_(theme), anchor_series_(series) {
+    setZValue(20);
+    update_bounds();
+    QObject::connect(&chart, &QChart::plotAreaChanged, this, [this] { update_bounds(); });
+  }
+
+  /// Returns cached bounds, because the scene must be notified before they change.
+  QRectF boundingRect() const override { return bounds_; }
+
+  void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override {
+    painter->save();
+    painter->setClipRect(chart_.plotArea().adjusted(-1, -1, 1, 1));
+    for (const BarSeries& bars : data_.bar_series) paint_bars(*painter, bars);
+    for (const ReferenceLine& line : data_.reference_lines) paint_reference_line(*painter, line);
+    for (const DotSeries& dots : data_.dot_series) paint_dots(*painter, dots);
+    painter->restore();
+  }
+
+ private:
+  QPointF to_pixel(double x, double y) const {
+    return chart_.mapToPosition({axis_coordinate(data_.x, x), axis_coordinate(data_.y, y)},
+                                anchor_series_);
+  }
+
+  void paint_bars(QPainter& painter, const BarSeries& bars) const {
+    QColor fill = theme_.color_of(bars.color);
+    fill.setAlphaF(theme_.is_dark ? 0.75F : 0.8F);
+    for (const BarSeries::Bar& bar : bars.bars) {
+      const QPointF a = bars.is_horizontal ? to_pixel(0, bar.from) : to_pixel(bar.from, 0);
+      const QPointF b =
+          bars.is_horizontal ? to_pixel(bar.value, bar.to) : to_pixel(bar.to, bar.value);
+      QRectF box = QRectF(a, b).normalized();
+      if (!bars.is_horizontal && box.width() > 3) box.adjust(0.5, 0, -0.5, 0);
+      painter.fillRect(box, fill);
+      if (!bar.low || !bar.high) continue;
+      const double middle = 0.5 * (bar.from + bar.to);
+      bars.is_horizontal ? paint_error_bar(painter, to_pixel(*bar.low, middle),
+                                           to_pixel(*bar.high, middle), theme_.text)
+                         : paint_error_bar(painter, to_pixel(middle, *bar.low),
+                                           to_pixel(middle, *bar.high), theme_.text);
+    }
+  }
+
+  void paint_error_bar(QPainter& painter, QPointF a, QPointF b, const QColor& color) const {
+    painter.setPen(QPen(color, 1.4));
+    painter.drawLine(a, b);
+    const bool is_horizontal = std::abs(a.y() - b.y()) < std::abs(a.x() - b.x());
+    const QPointF cap = is_horizontal ? QPointF(0, 4) : QPointF(4, 0);
+    painter.drawLine(a - cap, a + cap);
+    painter.drawLine(b - cap, b + cap);
+  }
+
+  void paint_reference_line(QPainter& painter, const ReferenceLine& line) const {
+    const QRectF plot = chart_.plotArea();
+    painter.setPen(QPen(theme_.color_of(line.color), 1.5, Qt::DashLine));
+    QFont font = painter.font();
+    font.setPixelSize(scaled_px(12));
+    painter.setFont(font);
+    const QString name = to_qstring(line.name);
+    const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
+    if (line.is_vertical) {
+      const double x = to_pixel(line.position, 0.0).x();
+      painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
+      const bool fits_on_right = x + width < plot.right();
+      painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + 12), name);
+    } else {
+      const double y = to_pixel(0.0, line.position).y();
+      painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
+      painter.drawText(QPointF(plot.right() - width, y - 4 < plot.top() + 10 ? y + 13 : y - 4),
+                       name);
+    }
+  }
+
+  void paint_dots(QPainter& painter, const DotSeries& dots) const {
+    const QColor color = theme_.color_of(dots.color);
+    const QRectF plot = chart_.plotArea();
+    for (const DotSeries::Dot& dot : dots.dots) {
+      const auto pixel_x = [&](double v) {
+        if (!std::isfinite(v)) return v > 0 ? plot.right() : plot.left();
+        return std::clamp(to_pixel(v, dot.y).x(), plot.left() - 4, plot.right() + 4);
+      };
+      const double y = to_pixel(data_.x.is_logarithmic ? 1.0 : 0.0, dot.y).y();
+      painter.setPen(QPen(color, 2.2));
+      painter.drawLine(QPointF(pixel_x(dot.low), y), QPointF(pixel_x(dot.high), y));
+      painter.drawLine(QPointF(pixel_x(dot.low), y - 5), QPointF(pixel_x(dot.low), y + 5));
+      painter.drawLine(QPointF(pixel_x(dot.high), y - 5), QPointF(pixel_x(dot.high), y + 5));
+      painter.setBrush(color);
+      painter.setPen(Qt::NoPen);
+      painter.drawEllipse(QPointF(pixel_x(dot.value), y), 5, 5);
+    }
+  }
+
+  void update_bounds() {
+    prepareGeometryChange();
+    bounds_ = chart_.plotArea().adjusted(-60, -20, 60, 20);
+    update();
+  }
+
+  QChart& chart_;
+  const Chart& data_;
+  Theme theme_;
+  QAbstractSeries* anchor_series_;
+  QRectF bounds_;
+};
+
+/// Returns at most `kMaxPoints` evenly spaced points, including the first and the last.
+std::vector<LineSeries::Point> downsample(const std::vector<LineSeries::Point>& points) {
+  if (points.size() <= kMaxPoints) return points;
+  std::vector<LineSeries::Point> out;
+  for (std::size_t i = 0; i < kMaxPoints; ++i) {
+    out.push_back(points[i * (points.size() - 1) / (kMaxPoints - 1)]);
+  }
+  return out;
+}
+
+/// Widens the range of a logarithmic axis until it contains at least two ticks.
+AxisRange widen_to_two_ticks(const ChartAxis& axis, AxisRange range) {
+  constexpr int kMaxSteps = 40;  // 0.25 decades each, so ten decades at most
+  for (int i = 0; i < kMaxSteps && axis.is_logarithmic && compute_ticks(axis, range).size() < 2;
+       ++i) {
+    range.low -= axis.min ? 0.0 : 0.25;
+    range.high += 0.25;
+  }
+  return range;
+}
+
+QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& theme) {
+  auto* out = new QCategoryAxis;
+  out->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
+  out->setStartValue(range.low);
+  if (axis.categories.empty()) {
+    for (const double tick : compute_ticks(axis, range)) {
+      out->append(format_value(tick, axis.unit), axis_coordinate(axis, tick));
+    }
+  } else {
+    for (std::size_t i = 0; i < axis.categories.size(); ++i) {
+      QString label = to_qstring(axis.categories[i]);
+      // Elide the middle, because labels often differ only at the end.
+      if (label.size() > 34) label = label.left(16) + QChar(0x2026) + label.right(17);
+      // `QCategoryAxis` rejects duplicate labels, so append zero-width spaces to make them unique.
+      while (out->categoriesLabels().contains(label)) label += QChar(0x200B);
+      out->append(label, static_cast<double>(i));
+    }
+  }
+  out->setRange(range.low, range.high);
+  out->setTitleText(to_qstring(axis.title));
+  out->setTitleBrush(theme.muted_text);
+  out->setLabelsColor(theme.muted_text);
+  QFont font = out->labelsFont();
+  font.setPixelSize(scaled_px(12));
+  out->setLabelsFont(font);
+  font.setBold(false);
+  out->setTitleFont(font);
+  out->setLinePen(QPen(theme.divider));
+  out->setGridLinePen(QPen(theme.domain_fill));
+  out->setGridLineVisible(axis.categories.empty());
+  out->setTruncateLabels(false);
+  return out;
+}
+
+void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
+  chart.removeAllSeries();
+  for (QAbstractAxis* axis : chart.axes()) {
+    chart.removeAxis(axis);
+    delete axis;
+  }
+  for (QGraphicsItem* child : chart.childItems()) {
+    if (dynamic_cast<ChartOverlay*>(child) != nullptr) delete child;
+  }
+  chart.setAnimationOptions(QChart::NoAnimation);
+  chart.setBackgroundRoundness(0);
+  chart.setBackgroundBrush(theme.surface);
+  chart.setBackgroundPen(Qt::NoPen);
+  chart.layout()->setContentsMargins(2, 2, 2, 2);
+  chart.setMargins(QMargins(8, 4, 14, 4));
+  QFont title_font = chart.titleFont();
+  title_font.setPixelSize(scaled_px(14));
+  chart.setTitleFont(title_font);
+  chart.setTitleBrush(theme.text);
+  QString title = QStringLiteral("<b>%1</b>").arg(to_qstring(data.title).toHtmlEscaped());
+  if (!data.subtitle.empty()) {
+    title += QStringLiteral("<br/><span style=\"color:%1; font-size:11px\">%2</span>")
+                 .arg(theme.muted_text.name(), to_qstring(data.subtitle).toHtmlEscaped());
+  }
+  chart.setTitle(title);
+  if (data.empty()) {
+    chart.legend()->hide();
+    return;
+  }
+
+  std::vector<double> xs;
+  std::vector<double> ys;
+  for (const LineSeries& line : data.lines) {
+    for (const LineSeries::Point& p : line.points) {
+      xs.push_back(p.x);
+      ys.push_back(p.y);
+    }
+  }
+  for (const BandSeries& band : data.bands) {
+    for (const BandSeries::Slice& s : band.slices) {
+      xs.push_back(s.x);
+      ys.insert(ys.end(), {s.low, s.high});
+    }
+  }
+  for (const BarSeries& bars : data.bar_series) {
+    for (const BarSeries::Bar& bar : bars.bars) {
+      std::vector<double>& base_values = bars.is_horizontal ? ys : xs;
+      std::vector<double>& bar_values = bars.is_horizontal ? xs : ys;
+      base_values.insert(base_values.end(), {bar.from, bar.to});
+      bar_values.insert(bar_values.end(), {0.0, bar.value, bar.low.value_or(bar.value),
+                                           bar.high.value_or(bar.value)});
+    }
+  }
+  for (const DotSeries& dots : data.dot_series) {
+    for (const DotSeries::Dot& dot : dots.dots) {
+      xs.insert(xs.end(), {dot.value, dot.low, dot.high});
+      if (data.y.categories.empty()) ys.push_back(dot.y);
+    }
+  }
+  for (const ReferenceLine& line : data.reference_lines)
+    (line.is_vertical ? xs : ys).push_back(line.position);
+  const AxisRange x_range = widen_to_two_ticks(data.x, compute_axis_range(data.x, xs));
+  const AxisRange y_range = widen_to_two_ticks(data.y, compute_axis_range(data.y, ys));
+  QCategoryAxis* x_axis = make_axis(data.x, x_range, theme);
+  QCategoryAxis* y_axis = make_axis(data.y, y_range, theme);
+  if (!data.y.categories.empty()) y_axis->setReverse(true);
+  chart.addAxis(x_axis, Qt::AlignBottom);
+  chart.addAxis(y_axis, Qt::AlignLeft);
+  const auto attach = [&](QAbstractSeries* series) {
+    chart.addSeries(series);
+    series->attachAxis(x_axis);
+    series->attachAxis(y_axis);
+  };
+
+  for (const BandSeries& band : data.bands) {
+    auto* low = new QLineSeries;
+    auto* high = new QLineSeries;
+    const std::size_t stride = std::max<std::size_t>(1, band.slices.size() / kMaxPoints);
+    for (std::size_t i = 0; i < band.slices.size(); ++i) {
+      if (i % stride != 0 && i + 1 != band.slices.size()) continue;
+      const BandSeries::Slice& s = band.slices[i];
+      // Clamp the band to the visible range of the y axis.
+      const auto clip = [&](double v) {
+        return std::clamp(axis_coordinate(data.y, v), y_range.low, y_range.high);
+      };
+      low->append(axis_coordinate(data.x, s.x), clip(s.low));
+      high->append(axis_coordinate(data.x, s.x), clip(s.high));
+    }
+    auto* area = new QAreaSeries(high, low);
+    low->setParent(area);
+    high->setParent(area);
+    QColor color = theme.color_of(band.color);
+    color.setAlphaF(0.22F);
+    area->setBrush(color);
+    area->setPen(Qt::NoPen);
+    attach(area);
+    for (QLegendMarker* marker : chart.legend()->markers(area)) marker->setVisible(false);
+  }
+  // An invisible series that the overlay uses to map values to pixels.
+  auto* anchor_series = new QLineSeries;
+  anchor_series->append(x_range.low, y_range.low);
+  anchor_series->setPen(Qt::NoPen);
+  attach(anchor_series);
+  for (QLegendMarker* marker : chart.legend()->markers(anchor_series)) marker->setVisible(false);
+  std::size_t named_count = 0;
+  for (const LineSeries& line : data.lines) {
+    auto* series = new QLineSeries;
+    double last_y = 0.0;
+    bool is_first = true;
+    for (const LineSeries::Point& p : downsample(line.points)) {
+      const double x = axis_coordinate(data.x, p.x);
+      const double y = axis_coordinate(data.y, p.y);
+      if (!std::isfinite(x) || !std::isfinite(y)) continue;
+      if (line.is_stepped && !is_first) series->append(x, last_y);
+      series->append(x, y);
+      last_y = y;
+      is_first = false;
+    }
+    QPen pen(theme.color_of(line.color), 2.0);
+    if (line.is_dashed) pen.setStyle(Qt::DashLine);
+    series->setPen(pen);
+    series->setName(to_qstring(line.name));
+    attach(series);
+    if (line.name.empty()) {
+      for (QLegendMarker* marker : chart.legend()->markers(series)) marker->setVisible(false);
+    } else {
+      ++named_count;
+    }
+  }
+  for (const BarSeries& bars : data.bar_series) named_count += bars.name.empty() ? 0 : 1;
+  if (data.bar_series.size() > 1 || (named_count > 1 && !data.bar_series.empty())) {
+    // The overlay draws the bars, so add an empty series for each to get a legend entry.
+    for (const BarSeries& bars : data.bar_series) {
+      if (bars.name.empty()) continue;
+      auto* series = new QLineSeries;
+      series->setPen(QPen(theme.color_of(bars.color), 6.0));
+      series->setName(to_qstring(bars.name));
+      attach(series);
+    }
+  }
+  chart.legend()->setVisible(named_count > 1 && data.show_legend);
+  chart.legend()->setLabelColor(theme.text);
+  chart.legend()->setAlignment(Qt::AlignBottom);
+  new ChartOverlay(chart, data, theme, anchor_series);
+}
+
+}  // namespace
+
+ChartView::ChartView(QWidget* parent) : QChartView(parent) {
+  setRenderHint(QPainter::Antialiasing);
+  setMinimumSize(280, 200);
+  setFrameShape(QFrame::NoFrame);
+  setFocusPolicy(Qt::StrongFocus);
+  rebuild();
+}
+
+void ChartView::show_chart(const Chart& chart) {
+  data_ = chart;
+  rebuild();
+}
+
+void ChartView::rebuild() {
+  const Theme theme = theme_of(palette());
+  setBackgroundBrush(theme.surface);
+  populate_chart(*chart(), data_, theme);
+  setAccessibleName(QString::fromStdString(data_.title));
+  setAccessibleDescription(QString::fromStdString(data_.subtitle));
+}
+
+void ChartView::changeEvent(QEvent* event) {
+  if (event->type() == QEvent::PaletteChange) rebuild();
+  QChartView::changeEvent(event);
+}
+
+void ChartView::contextMenuEvent(QContextMenuEvent* event) {
+  QMenu menu(this);
+  menu.addAction(tr("Save chart or data…"), this, [this] { save_as(); });
+  menu.addAction(tr("Copy picture"), this, [this] {
+    QImage image(2 * size(), QImage::Format_ARGB32_Premultiplied);
+    image.setDevicePixelRatio(2);
+    QPainter painter(&image);
+    paint_chart(data_, theme_of(palette()), painter, size());
+    painter.end();
+    QGuiApplication::clipboard()->setImage(image);
+  });
+  menu.addAction(tr("Copy data"), this, [this] {
+    QGuiApplication::clipboard()->setText(QString::fromStdString(format_chart_csv(data_)));
+  });
+  menu.addAction(tr("Print…"), this, [this] {
+    QPrinter printer(QPrinter::HighResolution);
+    printer.setPageOrientation(QPageLayout::Landscape);
+    QPrintDialog dialog(&printer, this);
+    if (dialog.exec() != QDialog::Accepted) return;
+    QPainter painter(&printer);
+    const QRect page = printer.pageLayout().paintRectPixels(printer.resolution());
+    const double scale = page.width() / static_cast<double>(kChartExportSize.width());
+    painter.scale(scale, scale);
+    paint_chart(data_, light_theme(), painter, kChartExportSize);
+  });
+  menu.exec(event->globalPos());
+}
+
+void ChartView::save_as() {
+  const QString path = QFileDialog::getSaveFileName(
+      this, tr("Save chart or data"), QString::fromStdString(data_.file_stem) + ".png",
+      picture_file_filter() + ";;" + tr("Data (*.csv)"));
+  if (path.isEmpty()) return;
+  try {
+    save_chart(data_, theme_of(palette()), path);
+  } catch (const std::exception& error) {
+    QMessageBox::warning(this, tr("Save chart"), QString::fromStdString(error.what()));
+  }
+}
+
+void paint_chart(const Chart& chart, const Theme& theme, QPainter& painter, QSize size) {
+  QGraphicsScene scene;
+  auto* item = new QChart;
+  scene.addItem(item);
+  item->resize(size);
+  populate_chart(*item, chart, theme);
+  // Without an event loop, titles and axes are not positioned until the layout is activated.
+  item->layout()->invalidate();
+  item->layout()->activate();
+  scene.setSceneRect(QRectF(QPointF(), size));
+  painter.setRenderHint(QPainter::Antialiasing);
+  scene.render(&painter, QRectF(QPointF(), size), QRectF(QPointF(), size));
+}
+
+QString picture_file_filter() { return Charts::tr("Pictures (*.png *.svg *.pdf)"); }
+
+void save_picture(const QString& path, QSize size, const QString& title,
+                  const std::function<void(QPainter&)>& paint) {
+  const auto throw_error = [&](const QString& reason) {
+    throw std::runtime_error(QStringLiteral("%1: %2").arg(path, reason).toStdString());
+  };
+  const QString extension = QFileInfo(path).suffix().toLower();
+  QFile file(path);
+  if (extension != "png" && extension != "svg" && extension != "pdf") {
+    throw_error(Charts::tr("pictures are written as .png, .svg or .pdf"));
+  }
+  if (!file.open(QIODevice::WriteOnly)) throw_error(file.errorString());
+  if (extension == "png") {
+    QImage image(2 * size, QImage::Format_ARGB32_Premultiplied);
+    image.setDevicePixelRatio(2);
+    image.fill(Qt::transparent);
+    QPainter painter(&image);
+    paint(painter);
+    painter.end();
+    if (!image.save(&file, "PNG")) throw_error(Charts::tr("cannot be written"));
+  } else if (extension == "svg") {
+    QSvgGenerator generator;
+    generator.setOutputDevice(&file);
+    generator.setSize(size);
+    generator.setViewBox(QRect(QPoint(), size));
+    generator.setTitle(title);
+    QPainter painter(&generator);
+    paint(painter);
+  } else {
+    QPdfWriter writer(&file);
+    writer.setResolution(96);
+    writer.setPageSize(QPageSize(QSizeF(size) * 72.0 / 96.0, QPageSize::Point));
+    writer.setPageMargins(QMarginsF());
+    writer.setTitle(title);
+    QPainter painter(&writer);
+    paint(painter);
+  }
+  if (!file.flush()) throw_error(file.errorString());
+}
+
+void save_chart(const Chart& chart, const Theme& theme, const QString& path, QSize size) {
+  if (QFileInfo(path).suffix().toLower() == "csv") {
+    QFile file(path);
+    const std::string data = format_chart_csv(chart);
+    if (!file.open(QIODevice::WriteOnly) ||
+        file.write(data.data(), static_cast<qint64>(data.size())) < 0 || !file.flush()) {
+      throw std::runtime_error((path + ": " + file.errorString()).toStdString());
+    }
+    return;
+  }
+  save_picture(path, size, QString::fromStdString(chart.title),
+               [&](QPainter& painter) { paint_chart(chart, theme, painter, size); });
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,452 @@
+#include "gui/charts/result_charts.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "gui/charts/tr_context.hpp"
+#include "gui/style/formatting.hpp"
+
+namespace nines::gui {
+namespace {
+
+constexpr std::size_t kMaxCauses = 10;
+constexpr int kHistogramBins = 40;
+
+ChartAxis titled_axis(const QString& title, DisplayUnit unit) {
+  ChartAxis a;
+  a.title = to_utf8(title);
+  a.unit = unit;
+  return a;
+}
+
+ServiceObjectives service_objectives(const RunResult& result, std::size_t service) {
+  const ServiceEstimates& s = result.estimates.services[service];
+  return result.campaign.measure_options.objectives_for(
+      result.estimates.services[s.parent.value_or(service)].name);
+}
+
+double finite_or(double value, double fallback) { return std::isfinite(value) ? value : fallback; }
+
+/// Returns a histogram of `values` times `scale`, in equal bins from 0 to `high`. Heights are
+/// fractions of all `runs`, including the runs that contributed no value.
+BarSeries make_histogram(const QuantileSketch& values, std::uint64_t runs, double scale,
+                         double high) {
+  BarSeries bars;
+  const double width = high / kHistogramBins;
+  std::vector<double> counts(kHistogramBins, 0.0);
+  for (const QuantileSketch::Bins::value_type& bin : values.bins()) {
+    const double value = QuantileSketch::bin_value(bin) * scale;
+    const auto i = static_cast<std::size_t>(std::clamp(value / width, 0.0, kHistogramBins - 1.0));
+    counts[i] += static_cast<double>(bin.second.count);
+  }
+  for (int i = 0; i < kHistogramBins; ++i) {
+    if (counts[static_cast<std::size_t>(i)] == 0) continue;
+    bars.bars.push_back({i * width,
+                         (i + 1) * width,
+                         counts[static_cast<std::size_t>(i)] / static_cast<double>(runs),
+                         {},
+                         {}});
+  }
+  return bars;
+}
+
+/// Converts a measure to its amount per year or per run; unavailability becomes downtime (s).
+double to_display_value(ComparedMeasure measure, const RateBasis& basis, double value) {
+  return value * basis.period_years() *
+         (measure == ComparedMeasure::unavailability ? kYear_s : 1.0);
+}
+
+ChartAxis downtime_axis(const RateBasis& basis) {
+  return titled_axis(
+      basis.is_per_run ? Charts::tr("downtime a run") : Charts::tr("downtime a year"),
+      DisplayUnit::duration);
+}
+
+DisplayUnit display_unit(ComparedMeasure measure) {
+  return measure == ComparedMeasure::unavailability ? DisplayUnit::duration : DisplayUnit::number;
+}
+
+}  // namespace
+
+QString measure_title(ComparedMeasure measure, const RateBasis& basis) {
+  switch (measure) {
+    case ComparedMeasure::unavailability:
+      return basis.is_per_run ? Charts::tr("Downtime a run") : Charts::tr("Downtime a year");
+    case ComparedMeasure::outages_per_year:
+      return basis.is_per_run ? Charts::tr("Outages a run") : Charts::tr("Outages a year");
+    case ComparedMeasure::lost_writes_per_year:
+      return basis.is_per_run ? Charts::tr("Lost writes a run") : Charts::tr("Lost writes a year");
+    case ComparedMeasure::failed_requests_per_year:
+      return basis.is_per_run ? Charts::tr("Failed requests a run")
+                              : Charts::tr("Failed requests a year");
+    case ComparedMeasure::cost_per_year:
+      return basis.is_per_run ? Charts::tr("Cost a run") : Charts::tr("Cost a year");
+  }
+  return {};
+}
+
+Chart make_convergence_chart(const RunResult& result, std::size_t service) {
+  Chart chart;
+  chart.file_stem = "convergence";
+  chart.title = to_utf8(Charts::tr("Availability, as the runs come in"));
+  chart.x = titled_axis(Charts::tr("runs"), DisplayUnit::number);
+  chart.y = downtime_axis(result.estimates.rate_basis);
+  const double period_s = result.estimates.rate_basis.period_years() * kYear_s;
+  const auto& points = result.convergence[service];
+  if (points.empty()) {
+    chart.subtitle = to_utf8(Charts::tr("No run is done yet."));
+    return chart;
+  }
+  // Early confidence intervals are wide, so scale the y axis to the later half of the points.
+  double y_max_s = 0.0;
+  for (std::size_t i = points.size() / 2; i < points.size(); ++i) {
+    y_max_s = std::max(y_max_s, finite_or((1.0 - points[i].availability.low) * period_s, 0.0));
+  }
+  y_max_s *= 1.25;
+  if (const auto objective = service_objectives(result, service).availability) {
+    const double allowed_s = (1.0 - *objective) * period_s;
+    if (allowed_s < 2 * y_max_s) {
+      chart.reference_lines.push_back(
+          {to_utf8(Charts::tr("objective")), allowed_s, false, SeriesColor::second});
+      y_max_s = std::max(y_max_s, 1.05 * allowed_s);
+    }
+  }
+  LineSeries line;
+  line.name = to_utf8(Charts::tr("estimate"));
+  BandSeries band;
+  for (const ConvergencePoint& p : points) {
+    line.points.push_back({p.runs, std::min((1.0 - p.availability.value) * period_s, y_max_s)});
+    band.slices.push_back({p.runs, (1.0 - p.availability.high) * period_s,
+                           std::min(y_max_s, (1.0 - p.availability.low) * period_s)});
+  }
+  chart.y.min = 0.0;
+  if (y_max_s > 0) chart.y.max = y_max_s;
+  chart.x.min = 0.0;
+  chart.lines.push_back(std::move(line));
+  chart.bands.push_back(std::move(band));
+  const Estimate& last = points.back().availability;
+  chart.subtitle =
+      to_utf8(Charts::tr("%1 after %2 runs; the band is the %3 interval")
+                  .arg(format_percent(last), format_count(points.back().runs),
+                       format_value(result.campaign.confidence, DisplayUnit::percent)));
+  return chart;
+}
+
+Chart make_downtime_chart(const RunResult& result, std::size_t service) {
+  const ServiceEstimates& s = result.estimates.services[service];
+  const ServiceSummary& summary = result.outcome.summary.services[service];
+  const std::uint64_t runs = result.outcome.summary.runs;
+  Chart chart;
+  chart.file_stem = "downtime";
+  const RateBasis& basis = result.estimates.rate_basis;
+  chart.title = to_utf8(basis.is_per_run ? Charts::tr("Downtime of a run")
+                                         : Charts::tr("Downtime of a year"));
+  const double scale = basis.period_years() * kYear_s / result.campaign.horizon_s;
+  chart.x = downtime_axis(basis);
+  chart.y = titled_axis(Charts::tr("share of runs"), DisplayUnit::percent);
+  if (runs == 0 || summary.downtime_per_run_s.count() == 0 || s.no_downtime_seen) {
+    chart.subtitle = to_utf8(Charts::tr("No downtime was seen."));
+    return chart;
+  }
+  // The axis ends just beyond the 98th percentile; the last bar includes all larger values.
+  const double runs_with_downtime = static_cast<double>(summary.runs_with_downtime);
+  const double high = std::max(1e-9, summary.downtime_per_run_s.quantile(0.98) * scale * 1.1);
+  chart.bar_series.push_back(make_histogram(summary.downtime_per_run_s, runs, scale, high));
+  chart.bar_series.back().name = to_utf8(Charts::tr("runs with downtime"));
+  chart.x.min = 0.0;
+  chart.x.max = high;
+  chart.y.min = 0.0;
+  chart.subtitle =
+      to_utf8(Charts::tr("%1 of runs have none; one in 20 has more than %2")
+                  .arg(format_value(1.0 - runs_with_downtime / static_cast<double>(runs),
+                                    DisplayUnit::percent),
+                       format_duration(basis.period_years() * s.downtime_quantiles_s.p95.value)));
+  if (const auto objective = service_objectives(result, service).availability) {
+    const double allowed_s = (1.0 - *objective) * basis.period_years() * kYear_s;
+    if (allowed_s < high) {
+      chart.reference_lines.push_back(
+          {to_utf8(Charts::tr("objective")), allowed_s, true, SeriesColor::second});
+    }
+  }
+  return chart;
+}
+
+Chart make_outage_duration_chart(const RunResult& result, std::size_t service) {
+  const ServiceEstimates& s = result.estimates.services[service];
+  const ServiceSummary& summary = result.outcome.summary.services[service];
+  Chart chart;
+  chart.file_stem = "outages";
+  chart.title = to_utf8(Charts::tr("How long outages last"));
+  chart.x = titled_axis(Charts::tr("length of an outage"), DisplayUnit::duration);
+  chart.x.is_logarithmic = true;
+  chart.y = titled_axis(Charts::tr("outages that last longer"), DisplayUnit::percent);
+  chart.y.min = 0.0;
+  chart.y.max = 1.0;
+  if (summary.outage_durations_s.count() == 0 || !s.outage_duration_quantiles_s) {
+    chart.subtitle = to_utf8(Charts::tr("No outage was seen."));
+    return chart;
+  }
+  const double high = std::max(summary.outage_durations_s.max_value(), 1e-6);
+  const double shortest = summary.outage_durations_s.quantile(0.001, 0.95).value;
+  const double low = std::clamp(shortest * 0.5, high * 1e-8, high * 0.5);
+  LineSeries line;
+  constexpr int kSteps = 200;
+  for (int i = 0; i <= kSteps; ++i) {
+    const double t = low * std::pow(high / low, static_cast<double>(i) / kSteps);
+    line.points.push_back({t, summary.outage_durations_s.survival(t)});
+  }
+  chart.lines.push_back(std::move(line));
+  const RateBasis& basis = result.estimates.rate_basis;
+  chart.subtitle = to_utf8(
+      (basis.is_per_run ? Charts::tr("%1 outages a run; half longer than %2, one in 20 than %3")
+                        : Charts::tr("%1 outages a year; half longer than %2, one in 20 than %3"))
+          .arg(format_number(basis.period_years() * s.outages_per_year.value),
+               format_duration(s.outage_duration_quantiles_s->p50.value),
+               format_duration(s.outage_duration_quantiles_s->p95.value)));
+  if (const auto rto_s = service_objectives(result, service).rto_s; rto_s && *rto_s > low) {
+    chart.reference_lines.push_back(
+        {to_utf8(Charts::tr("recovery objective")), *rto_s, true, SeriesColor::second});
+  }
+  return chart;
+}
+
+Chart make_shares_chart(const char* file_stem, const QString& title, const QString& subtitle,
+                        const std::vector<CauseShare>& shares) {
+  Chart chart;
+  chart.file_stem = file_stem;
+  chart.title = to_utf8(title);
+  chart.x = titled_axis(Charts::tr("share of downtime"), DisplayUnit::percent);
+  chart.x.min = 0.0;
+  chart.x.max = 1.0;
+  if (shares.empty()) {
+    chart.subtitle = to_utf8(Charts::tr("No downtime was seen."));
+    return chart;
+  }
+  chart.subtitle = to_utf8(subtitle);
+  chart.show_legend = false;  // the subtitle explains the line
+  BarSeries bars;
+  bars.is_horizontal = true;
+  LineSeries cumulative;
+  cumulative.color = SeriesColor::second;
+  cumulative.name = to_utf8(Charts::tr("added up"));
+  bars.name = to_utf8(Charts::tr("cause"));
+  double total = 0.0;
+  for (std::size_t i = 0; i < std::min(kMaxCauses, shares.size()); ++i) {
+    const CauseShare& share = shares[i];
+    chart.y.categories.push_back(to_utf8(display_name(share.names.front())));
+    const auto y = static_cast<double>(i);
+    bars.bars.push_back(
+        {y - 0.36, y + 0.36, share.share.value, share.share.low, std::min(1.0, share.share.high)});
+    total += share.share.value;
+    cumulative.points.push_back({std::min(1.0, total), y});
+  }
+  chart.bar_series.push_back(std::move(bars));
+  chart.lines.push_back(std::move(cumulative));
+  return chart;
+}
+
+Chart make_causes_chart(const RunResult& result, std::size_t service) {
+  return make_shares_chart("blame", Charts::tr("What took it down"),
+                           Charts::tr("by the fault that began each outage; the line adds them up"),
+                           result.estimates.services[service].downtime_by_cause);
+}
+
+namespace {
+
+std::vector<CauseShare> translate_names(std::vector<CauseShare> shares) {
+  for (CauseShare& share : shares) {
+    std::string& name = share.names.front();
+    name = QCoreApplication::translate("Declarations", name.c_str()).toStdString();
+  }
+  return shares;
+}
+
+}  // namespace
+
+Chart make_cause_categories_chart(const RunResult& result, std::size_t service) {
+  return make_shares_chart(
+      "origins", Charts::tr("Where the downtime comes from"),
+      Charts::tr("by what began each outage; the line adds them up"),
+      translate_names(result.estimates.services[service].downtime_by_category));
+}
+
+Chart make_incident_phases_chart(const RunResult& result, std::size_t service) {
+  return make_shares_chart(
+      "work", Charts::tr("How far people are while it is down"),
+      Charts::tr("from the failure to the end of the repair; the line adds them up"),
+      translate_names(result.estimates.services[service].downtime_by_crew_phase));
+}
+
+Chart make_lost_writes_chart(const RunResult& result) {
+  Chart chart;
+  chart.file_stem = "lost-writes";
+  chart.title = to_utf8(Charts::tr("Acknowledged writes that were lost"));
+  chart.x = titled_axis(Charts::tr("lost writes of one loss"), DisplayUnit::number);
+  chart.x.is_logarithmic = true;
+  chart.y = titled_axis(Charts::tr("losses that are larger"), DisplayUnit::percent);
+  chart.y.min = 0.0;
+  chart.y.max = 1.0;
+  const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::third,
+                                SeriesColor::fourth};
+  std::size_t next_color = 0;
+  const RateBasis& basis = result.estimates.rate_basis;
+  QStringList group_notes;
+  bool counts_writes = false;
+  for (const GroupEstimates& group : result.estimates.groups) {
+    if (!group.losses || !group.losses->has_write_rate) continue;
+    counts_writes = true;
+    group_notes << QStringLiteral("%1: %2").arg(
+        QString::fromStdString(group.name),
+        (basis.is_per_run ? Charts::tr("%1 writes a run") : Charts::tr("%1 writes a year"))
+            .arg(format_number(basis.period_years() * group.losses->lost_writes_per_year.value)));
+    for (std::size_t g = 0; g < result.group_names.size(); ++g) {
+      const CensoredTimes& losses = result.outcome.summary.groups[g].loss_sizes;
+      if (result.group_names[g] != group.name || losses.count() == 0) continue;
+      const double high = losses.max_value();
+      const double low = std::max(0.5, losses.quantile(0.001, 0.95).value * 0.5);
+      if (!(high > low)) continue;
+      LineSeries line;
+      line.name = group.name;
+      line.color = colors[next_color++ % 4];
+      constexpr int kSteps = 200;
+      for (int i = 0; i <= kSteps; ++i) {
+        const double w = low * std::pow(high / low, static_cast<double>(i) / kSteps);
+        line.points.push_back({w, losses.survival(w)});
+      }
+      chart.lines.push_back(std::move(line));
+    }
+  }
+  chart.subtitle =
+      to_utf8(!counts_writes ? Charts::tr("Nothing here acknowledges writes that are counted.")
+              : chart.lines.empty() ? Charts::tr("No acknowledged write was lost.")
+                                    : group_notes.join("; "));
+  return chart;
+}
+
+std::vector<Chart> make_result_charts(const RunResult& result, std::size_t service) {
+  std::vector<Chart> charts{
+      make_convergence_chart(result, service), make_downtime_chart(result, service),
+      make_outage_duration_chart(result, service), make_causes_chart(result, service)};
+  if (result.estimates.services[service].downtime_by_category.size() > 1) {
+    charts.insert(charts.begin(), make_cause_categories_chart(result, service));
+  }
+  if (!result.estimates.services[service].downtime_by_crew_phase.empty()) {
+    charts.push_back(make_incident_phases_chart(result, service));
+  }
+  for (const GroupEstimates& group : result.estimates.groups) {
+    if (!group.losses || !group.losses->has_write_rate) continue;
+    charts.push_back(make_lost_writes_chart(result));
+    break;
+  }
+  return charts;
+}
+
+Chart make_distribution_chart(const Distribution& distribution) {
+  Chart chart;
+  chart.file_stem = "law";
+  chart.title = distribution.to_string();
+  chart.x = titled_axis({}, DisplayUnit::duration);
+  chart.y.min = 0.0;
+  chart.y.max = 1.08;
+  const double mean_s = distribution.mean();
+  if (std::isinf(mean_s) || mean_s <= 0) {
+    chart.subtitle =
+        to_utf8(std::isinf(mean_s) ? Charts::tr("it never comes") : Charts::tr("at once"));
+    return chart;
+  }
+  chart.subtitle =
+      to_utf8(Charts::tr("mean %1, half within %2, 95 % within %3")
+                  .arg(format_duration(mean_s), format_duration(distribution.quantile(0.5)),
+                       format_duration(distribution.quantile(0.95))));
+  const double high = std::max(distribution.quantile(0.99), 1.2 * mean_s);
+  constexpr int kSteps = 240;
+  LineSeries density;
+  density.name = to_utf8(Charts::tr("density"));
+  LineSeries hazard;
+  hazard.name = to_utf8(Charts::tr("hazard rate"));
+  hazard.color = SeriesColor::second;
+  hazard.is_dashed = true;
+  double max_density = 0.0;
+  double max_hazard = 0.0;
+  for (int i = 0; i < kSteps; ++i) {
+    const double a = high * i / kSteps;
+    const double b = high * (i + 1) / kSteps;
+    const double survival_at_start = distribution.survival(a);
+    const double survival_at_end = distribution.survival(b);
+    density.points.push_back({0.5 * (a + b), (survival_at_start - survival_at_end) / (b - a)});
+    max_density = std::max(max_density, density.points.back().y);
+    if (survival_at_end <= 1e-9 || survival_at_start <= 1e-9) continue;
+    hazard.points.push_back(
+        {0.5 * (a + b), (std::log(survival_at_start) - std::log(survival_at_end)) / (b - a)});
+    max_hazard = std::max(max_hazard, hazard.points.back().y);
+  }
+  for (LineSeries::Point& p : density.points) p.y /= std::max(max_density, 1e-300);
+  for (LineSeries::Point& p : hazard.points) p.y /= std::max(max_hazard, 1e-300);
+  chart.x.min = 0.0;
+  chart.x.max = high;
+  chart.y.unit = DisplayUnit::percent;
+  chart.lines = {std::move(density), std::move(hazard)};
+  return chart;
+}
+
+Chart make_differences_chart(const Comparison& comparison, ComparedMeasure measure) {
+  Chart chart;
+  chart.file_stem = "differences";
+  const RateBasis& basis = comparison.designs.front().estimates.rate_basis;
+  chart.title = to_utf8(measure_title(measure, basis));
+  const std::string& baseline_name = comparison.designs.front().name;
+  chart.x = titled_axis(Charts::tr("difference from %1").arg(QString::fromStdString(baseline_name)),
+                        display_unit(measure));
+  const auto& services = comparison.designs.front().estimates.services;
+  const bool has_several_services =
+      measure != ComparedMeasure::lost_writes_per_year &&
+      std::count_if(services.begin(), services.end(),
+                    [](const auto& s) { return !s.parent.has_value(); }) > 1;
+  DotSeries dots;
+  for (std::size_t i = 1; i < comparison.designs.size(); ++i) {
+    for (const DesignDifference& d : comparison.designs[i].differences) {
+      if (d.measure != measure || d.service.find('/') != std::string::npos) continue;
+      const std::string service_suffix = has_several_services ? " · " + d.service : "";
+      chart.y.categories.push_back(comparison.designs[i].name + service_suffix);
+      dots.dots.push_back({static_cast<double>(dots.dots.size()),
+                           to_display_value(measure, basis, d.difference.value),
+                           to_display_value(measure, basis, d.difference.low),
+                           to_display_value(measure, basis, d.difference.high)});
+    }
+  }
+  chart.subtitle = to_utf8(
+      dots.dots.empty() ? Charts::tr("The designs have no such measure in common.")
+                        : Charts::tr("left of zero is less than in %1; the bars are intervals")
+                              .arg(QString::fromStdString(baseline_name)));
+  chart.dot_series.push_back(std::move(dots));
+  chart.reference_lines.push_back({"", 0.0, true, SeriesColor::muted});
+  return chart;
+}
+
+Chart make_downtime_by_design_chart(const Comparison& comparison, std::size_t service) {
+  Chart chart;
+  chart.file_stem = "designs";
+  const std::string name = comparison.designs.front().estimates.services[service].name;
+  const RateBasis& basis = comparison.designs.front().estimates.rate_basis;
+  chart.title = to_utf8(
+      (basis.is_per_run ? Charts::tr("Downtime a run of %1") : Charts::tr("Downtime a year of %1"))
+          .arg(QString::fromStdString(name)));
+  chart.x = downtime_axis(basis);
+  chart.x.min = 0.0;
+  DotSeries dots;
+  for (const ComparedDesign& design : comparison.designs) {
+    const auto& services = design.estimates.services;
+    const auto s = std::find_if(services.begin(), services.end(),
+                                [&](const ServiceEstimates& e) { return e.name == name; });
+    if (s == services.end()) continue;
+    chart.y.categories.push_back(design.name);
+    const Estimate downtime_s = map_increasing(
+        s->downtime_per_year_s, [&](double down_s) { return down_s * basis.period_years(); });
+    dots.dots.push_back(
+        {static_cast<double>(dots.dots.size()), downtime_s.value, downtime_s.low, downtime_s.high});
+  }
+  chart.dot_series.push_back(std::move(dots));
+  return chart;
+}
+
+}  // namespace nines::gui

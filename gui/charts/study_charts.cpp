@@ -1,0 +1,92 @@
+#include "gui/charts/study_charts.hpp"
+#include "gui/style/formatting.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "gui/charts/tr_context.hpp"
+
+namespace nines::gui {
+Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
+                        const RateBasis& basis) {
+  Chart chart;
+  chart.file_stem = "pareto";
+  chart.title = to_utf8(Charts::tr("Cost against downtime"));
+  chart.subtitle =
+      to_utf8(Charts::tr("the line is the Pareto front: no other design is both cheaper and more "
+                         "available, according to the runs"));
+  chart.x.title =
+      to_utf8(basis.is_per_run ? Charts::tr("downtime a run") : Charts::tr("downtime a year"));
+  chart.x.unit = DisplayUnit::duration;
+  chart.y.title = to_utf8((basis.is_per_run ? Charts::tr("%1 a run") : Charts::tr("%1 a year"))
+                              .arg(QString::fromStdString(currency)));
+  double min_positive_s = 0.0;
+  for (const ParetoPoint& p : points) {
+    const double value = p.downtime_per_year_s.value;
+    if (value > 0 && (min_positive_s == 0.0 || value < min_positive_s)) min_positive_s = value;
+  }
+  // Downtimes span decades, so the axis is logarithmic. Zero downtime is drawn at its left end.
+  chart.x.is_logarithmic = min_positive_s > 0;
+  const double floor_s = min_positive_s / 3.0;
+  const double years = basis.period_years();
+  const auto to_x = [&](double value) { return years * std::max(floor_s, value); };
+  DotSeries others{"", SeriesColor::muted, {}};
+  DotSeries front{"", SeriesColor::first, {}};
+  DotSeries chosen{"", SeriesColor::good, {}};
+  std::vector<LineSeries::Point> front_points;
+  for (const ParetoPoint& p : points) {
+    const Estimate& e = p.downtime_per_year_s;
+    DotSeries& dots = p.is_chosen ? chosen : p.is_on_front ? front : others;
+    const double cost = years * p.cost_per_year;
+    dots.dots.push_back({cost, to_x(e.value), to_x(e.low), to_x(std::min(e.high, kYear_s))});
+    if (p.is_on_front) front_points.push_back({to_x(e.value), cost});
+  }
+  std::sort(front_points.begin(), front_points.end(),
+            [](const LineSeries::Point& a, const LineSeries::Point& b) { return a.x < b.x; });
+  chart.lines.push_back({"", SeriesColor::first, std::move(front_points), false, true});
+  chart.dot_series = {std::move(others), std::move(front), std::move(chosen)};
+  return chart;
+}
+
+Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateBasis& basis) {
+  Chart chart;
+  chart.file_stem = "tornado";
+  chart.title = to_utf8(Charts::tr("What each factor does to the downtime"));
+  chart.subtitle = to_utf8(Charts::tr("one at a time, from the design as it is"));
+  const double period_s = basis.period_years() * kYear_s;
+  chart.x.title = to_utf8(basis.is_per_run ? Charts::tr("downtime a run, more or less")
+                                           : Charts::tr("downtime a year, more or less"));
+  chart.x.unit = DisplayUnit::duration;
+  BarSeries decreases{"", SeriesColor::good, true, {}};
+  BarSeries increases{"", SeriesColor::bad, true, {}};
+  for (const TornadoBar& bar : bars) {
+    const auto y = static_cast<double>(chart.y.categories.size());
+    chart.y.categories.push_back(bar.factor);
+    const auto add_bar = [&](BarSeries& series, const TornadoBar::BarEnd& end) {
+      const Estimate& d = end.difference;
+      if (d.value == 0.0) return;
+      series.bars.push_back(
+          {y - 0.3, y + 0.3, d.value * period_s, d.low * period_s, d.high * period_s});
+    };
+    add_bar(decreases, bar.low);
+    add_bar(increases, bar.high);
+  }
+  chart.bar_series = {std::move(decreases), std::move(increases)};
+  chart.reference_lines.push_back({"", 0.0, true, SeriesColor::muted});
+  return chart;
+}
+
+Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
+                         std::size_t max_designs) {
+  Comparison comparison;
+  for (const EstimatedDesign& design : estimates.designs) {
+    if (design.runs == 0 || comparison.designs.size() == max_designs) continue;
+    ComparedDesign& compared = comparison.designs.emplace_back();
+    compared.name = study.label(design.index);
+    compared.estimates = design.estimates;
+    compared.differences = design.differences;
+  }
+  return comparison;
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,25 @@
+// Lays out the summary of a comparison: a headline, the designs side by side and their differences.
+#pragma once
+
+#include <memory>
+
+#include "gui/diagram/diagram.hpp"
+#include "gui/style/painted_page.hpp"
+#include "studies/run/compare.hpp"
+
+namespace nines::gui {
+
+struct DisplayedDesign {
+  QString name;
+  DiagramContent diagram_content;
+  const ComparedDesign* result = nullptr;  ///< null until the design has been simulated
+};
+
+/// Lays out the comparison on `page`, with `note` below the headline. `designs[0]` is the baseline.
+void compose_comparison(PaintedPage& page, const std::vector<DisplayedDesign>& designs,
+                        const QString& note);
+
+/// Returns true if the whole confidence interval of `difference` is zero, up to rounding error.
+bool is_zero_difference(const DesignDifference& difference);
+
+}  // namespace nines::gui

@@ -1,0 +1,177 @@
+#include "gui/editing/quick_fixes.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <regex>
+
+#include "engine/base/lists.hpp"
+#include "gui/editing/compound_edits.hpp"
+#include "models/catalogue/catalogue.hpp"
+
+namespace nines {
+namespace {
+
+struct FixCandidate {
+  QuickFix::Kind kind;
+  std::string subject;
+  std::function<bool(DocumentEdit&)> apply;
+};
+using FixCandidates = std::vector<FixCandidate>;
+
+bool message_contains(const Diagnostic& problem, const char* phrase) {
+  return problem.message.find(phrase) != std::string::npos;
+}
+
+KeyPath path_prefix(const KeyPath& path, std::size_t length) {
+  return {path.begin(), path.begin() + static_cast<std::ptrdiff_t>(length)};
+}
+
+const TopologyGroup* group_at_path(const Topology& topology, const KeyPath& path) {
+  if (path.size() < 2 || path[0] != "groups") return nullptr;
+  const auto it = std::ranges::find(topology.groups, path[1], &TopologyGroup::declared_name);
+  return it == topology.groups.end() ? nullptr : &*it;
+}
+
+/// Changes a group's policy to `active_active`. Drops `detection` and keys that the policy lacks.
+bool convert_to_active_active(DocumentEdit& edit, const KeyPath& group) {
+  const MapSchema& active_active_schema =
+      std::ranges::find(all_policies(), "active_active", [](const Policy& p) {
+        return p.schema.name;
+      })->schema;
+  const std::vector<MapEntry> entries = edit.find(group)->entries;
+  for (const MapEntry& entry : entries) {
+    const std::string& key = entry.key.text;
+    const bool keep = key == "policy" || key == "members" || key.starts_with("needs") ||
+                      (key != "detection" && find_parameter(active_active_schema, key) != nullptr);
+    if (!keep && !edit.erase({group[0], group[1], key})) return false;
+  }
+  return edit.set({group[0], group[1], "policy"}, "active_active");
+}
+
+void add_group_fixes(FixCandidates& candidates, const Topology& topology, const KeyPath& path,
+                     const Diagnostic& problem) {
+  const TopologyGroup* const group = group_at_path(topology, path);
+  if (group == nullptr) return;
+  const std::size_t member_count = group->all_members().size();
+  if (member_count == 1 && group->policy != nullptr && group->policy->has_roles &&
+      message_contains(problem, " member")) {
+    candidates.push_back({QuickFix::Kind::drop_failover, path[1], [=](DocumentEdit& edit) {
+                            return convert_to_active_active(edit, path_prefix(path, 2));
+                          }});
+  }
+  if (path.size() > 2 && member_count > 0 && message_contains(problem, " member")) {
+    const std::string count = std::to_string(member_count);
+    candidates.push_back({QuickFix::Kind::set_value, path.back() + ": " + count,
+                          [=](DocumentEdit& edit) { return edit.set(path, count); }});
+  }
+}
+
+/// Derives fixes from hints: "did you mean 'web'?", "write 4h or 90d", "write drains: 100/s".
+void add_hint_fixes(FixCandidates& candidates, const KeyPath& path, const Diagnostic& problem) {
+  static const std::regex kSuggestionPattern("^did you mean '([^']+)'");
+  static const std::regex kKeyValuePattern(
+      "^write ([\\w.-]+): (.+?)(?:, or .*| in (\\w+)(?: '(.+)')?| in .*)?$");
+  static const std::regex kValuePattern("^write (.+?)(?:, .*| or .*)?$");
+  std::smatch match;
+  if (std::regex_search(problem.hint, match, kKeyValuePattern)) {
+    const std::string key = match[1];
+    const std::string value = match[2];
+    std::vector<KeyPath> map_paths;
+    if (match[3].matched) {
+      map_paths.push_back(match[4].matched ? KeyPath{match[3].str() + "s", match[4]}
+                                           : KeyPath{match[3]});
+    }
+    for (std::size_t length = path.size() + 1; length-- > 0;)
+      map_paths.push_back(path_prefix(path, length));
+    const std::string subject = key + ": " + value;
+    for (KeyPath& key_path : map_paths) {
+      key_path.push_back(key);
+      candidates.push_back({QuickFix::Kind::set_value, subject,
+                            [=](DocumentEdit& edit) { return edit.set(key_path, value); }});
+    }
+  } else if (std::regex_search(problem.hint, match, kSuggestionPattern) ||
+             std::regex_search(problem.hint, match, kValuePattern)) {
+    const std::string replacement = match[1];
+    candidates.push_back(
+        {QuickFix::Kind::set_value, replacement, [=, span = problem.span](DocumentEdit& edit) {
+           return edit.replace(span.begin, span.end, replacement);
+         }});
+  }
+}
+
+/// Proposes removing the faulty value, then its parent. A whole section is proposed only if it is
+/// unknown or unused.
+void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const YamlValue& root,
+                       const Diagnostic& problem) {
+  const std::size_t min_length =
+      message_contains(problem, "unknown key") || problem.is_unused_entry ? 1 : 2;
+  for (std::size_t length = path.size(); length >= min_length; --length) {
+    const KeyPath removed_path = path_prefix(path, length);
+    // Never remove a whole component because one of its values is wrong.
+    if (length + 1 < path.size() ||
+        (length == 2 && path.size() > 2 && removed_path[0] == "components"))
+      return;
+    const YamlValue* const node = find_node(root, removed_path);
+    const bool is_list_item =
+        node != nullptr && node->kind == YamlValue::Kind::scalar &&
+        find_node(root, path_prefix(removed_path, length - 1))->kind == YamlValue::Kind::sequence;
+    candidates.push_back(
+        {QuickFix::Kind::remove_entry, is_list_item ? node->text : removed_path.back(),
+         [removed_path](DocumentEdit& edit) {
+           const auto location =
+               removed_path.size() == 2 ? locate_entry(edit.root(), removed_path[1]) : std::nullopt;
+           return location && location->section == removed_path[0]
+                      ? remove_elements(edit, {removed_path[1]})
+                      : edit.erase(removed_path);
+         }});
+  }
+}
+
+bool has_message(const std::vector<Diagnostic>& problems, const std::string& message) {
+  return std::ranges::find(problems, message, &Diagnostic::message) != problems.end();
+}
+
+/// Returns true if `edit` removed `problem` and caused no new error. Also erases any keys that the
+/// edit left without effect.
+bool verify_fix(DocumentEdit& edit, const LoadResult& before, const Diagnostic& problem) {
+  constexpr int kMaxIneffectiveKeys = 12;
+  for (int round = 0; round < kMaxIneffectiveKeys; ++round) {
+    const LoadResult after =
+        load_topology(before.source.path(), edit.text(), before.files, ComputeHash::no);
+    if (has_message(after.errors, problem.message) || has_message(after.warnings, problem.message))
+      return false;
+    const auto new_error = std::ranges::find_if(
+        after.errors, [&](const Diagnostic& d) { return !has_message(before.errors, d.message); });
+    if (new_error == after.errors.end()) return true;
+    if (!message_contains(*new_error, "has no effect") ||
+        !edit.erase(key_path_at(after.root, new_error->span.begin)))
+      return false;
+  }
+  return false;
+}
+
+}  // namespace
+
+std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnostic& problem) {
+  if (loaded.root.kind != YamlValue::Kind::map) return std::nullopt;
+  const KeyPath path = key_path_at(loaded.root, problem.span.begin);
+  FixCandidates candidates;
+  if (message_contains(problem, "has no link") || message_contains(problem, "not reached"))
+    candidates.push_back({QuickFix::Kind::add_links, {}, add_missing_links});
+  if (loaded.topology) add_group_fixes(candidates, *loaded.topology, path, problem);
+  if (loaded.draft) add_group_fixes(candidates, *loaded.draft, path, problem);
+  add_hint_fixes(candidates, path, problem);
+  // A warning may describe an intended design, so offer removal only if the entry is unused.
+  if (!problem.is_warning || problem.is_unused_entry)
+    add_removal_fixes(candidates, path, loaded.root, problem);
+  const DocumentEdit unchanged(loaded.source.text());
+  for (const FixCandidate& candidate : candidates) {
+    DocumentEdit edit = unchanged;
+    if (candidate.apply(edit) && edit.is_valid_yaml() && edit.text() != unchanged.text() &&
+        verify_fix(edit, loaded, problem))
+      return QuickFix{candidate.kind, candidate.subject, edit.text()};
+  }
+  return std::nullopt;
+}
+
+}  // namespace nines

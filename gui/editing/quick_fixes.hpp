@@ -1,0 +1,26 @@
+// Quick fixes: edits that remove one diagnostic from a document without causing a new error.
+#pragma once
+
+#include <optional>
+
+#include "topologies/loading/load.hpp"
+
+namespace nines {
+
+struct QuickFix {
+  enum class Kind : unsigned char {
+    set_value,      ///< writes `subject`, e.g. "need: 3"
+    add_links,      ///< links the components that have no links
+    drop_failover,  ///< turns a failover group with one member into `active_active`
+    remove_entry,   ///< removes the key or entry `subject`
+  };
+  Kind kind = Kind::set_value;
+  std::string subject;
+  std::string fixed_text;  ///< the whole document after the fix
+};
+
+/// Tries candidate edits in turn, reloading the document after each, and returns the first that
+/// works. Returns nullopt if none does, so that the user must fix the problem.
+std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnostic& problem);
+
+}  // namespace nines

@@ -1,0 +1,34 @@
+// Renders a lesson's Markdown with its images and diagrams: on screen, to a file or on paper.
+#pragma once
+
+#include <QTextBrowser>
+
+#include "studies/report/lesson/sheets.hpp"
+
+class QPagedPaintDevice;
+
+namespace nines::gui {
+
+/// Shows a lesson sheet. It never loads local files, and opens only http and https links.
+class LessonTextView final : public QTextBrowser {
+  Q_OBJECT
+ public:
+  explicit LessonTextView(const QString& object_name);
+  void show_sheet(const Lesson& lesson, report::LessonSheet sheet);
+
+ protected:
+  void resizeEvent(QResizeEvent* event) override;
+
+ private:
+  void rebuild_document();
+
+  report::LessonSheet sheet_;
+  std::map<std::string, std::string> images_;
+  int layout_width_ = 0;  ///< widget width for which the images were last scaled
+};
+
+void print_sheet(const Lesson& lesson, const report::LessonSheet& sheet, QPagedPaintDevice& device);
+/// Saves `sheet` as a single HTML file if `path` ends in .html, else as PDF. Throws on failure.
+void save_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path);
+
+}  // namespace nines::gui

@@ -1,0 +1,195 @@
+#include "gui/style/painted_page.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QHelpEvent>
+#include <QRegularExpression>
+#include <QScrollBar>
+#include <QTimer>
+#include <QToolTip>
+
+namespace nines::gui {
+namespace {
+
+/// Wraps `text` at spaces only, as Qt would break inside Korean words. Overlong words are split.
+QStringList wrap_lines(const QString& text, const QFontMetricsF& metrics, double width) {
+  const auto fits = [&](const QString& line) {
+    return metrics.horizontalAdvance(line) <= width + 0.5;
+  };
+  if (fits(text)) return {text};
+  QStringList lines{QString()};
+  for (QString word : text.split(' ')) {
+    const QString extended_line = lines.back().isEmpty() ? word : lines.back() + ' ' + word;
+    if (fits(extended_line)) {
+      lines.back() = extended_line;
+      continue;
+    }
+    if (lines.back().isEmpty()) lines.removeLast();
+    while (word.size() > 1 && !fits(word)) {
+      qsizetype prefix_length = 1;
+      while (fits(word.left(prefix_length + 1))) ++prefix_length;
+      lines << word.left(prefix_length);
+      word.remove(0, prefix_length);
+    }
+    lines << word;
+  }
+  return lines;
+}
+
+}  // namespace
+
+double PaintedPage::text_width(const QString& text, const TextStyle& style) {
+  return QFontMetricsF(base_font(style.size, style.weight)).horizontalAdvance(text);
+}
+
+QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPointF position,
+                             double width) {
+  if (text.isEmpty()) return {position, QSizeF(0, 0)};
+  const QFont font = base_font(style.size, style.weight);
+  const QFontMetricsF metrics(font);
+  const double height = line_height(style.size);
+  QRectF bounds;
+  static const QRegularExpression space_before_unit("(?<=\\d) (?=(%|ms|s|min|h|d|y)(\\W|$))");
+  for (const QString& line :
+       wrap_lines(QString(text).replace(space_before_unit, QChar(0x00A0)), metrics, width)) {
+    const double line_width = metrics.horizontalAdvance(line);
+    const double slack = style.align == Qt::AlignLeft ? 0.0 : width - line_width;
+    const QRectF box(position.x() + (style.align == Qt::AlignRight ? slack : slack / 2),
+                     position.y(), line_width, height);
+    const double baseline = box.center().y() + 0.36 * font.pixelSize();
+    add_picture(box, [=, color = theme_->*style.color](QPainter& painter) {
+      painter.setFont(font);
+      painter.setPen(color);
+      painter.drawText(QPointF(box.left(), baseline), line);
+    });
+    bounds |= box;
+    position.ry() += height;
+  }
+  texts_ << text;
+  return bounds;
+}
+
+void PaintedPage::add_bar(const QRectF& box, const QColor& color) {
+  const bool is_light = color == theme_->heat_scale[0] || color == theme_->heat_scale[1];
+  add_picture(box, [=, border = theme_->border](QPainter& painter) {
+    painter.setPen(is_light ? QPen(border) : QPen(Qt::NoPen));
+    painter.setBrush(color);
+    painter.drawRect(is_light ? box.adjusted(0.5, 0.5, -0.5, -0.5) : box);
+  });
+}
+
+void PaintedPage::add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color) {
+  add_picture(box, [glyph, box, glyph_color = theme_->*color, &t = *theme_](QPainter& painter) {
+    painter.setPen(QPen(glyph_color, std::max(1.5, box.width() / 20)));
+    painter.setBrush(glyph == Glyph::cross ? QBrush(glyph_color) : QBrush());
+    painter.drawEllipse(box.adjusted(1, 1, -1, -1));
+    const double inset = 0.27 * box.width();
+    paint_glyph(painter, glyph, box.adjusted(inset, inset, -inset, -inset),
+                glyph == Glyph::cross ? t.on_bad : glyph_color);
+  });
+}
+
+void PaintedPage::add_picture(const QRectF& box, std::function<void(QPainter&)> paint) {
+  height_ = std::max(height_, box.bottom());
+  paint_calls_.push_back(std::move(paint));
+}
+
+void PaintedPage::paint(QPainter& painter) const {
+  painter.setRenderHint(QPainter::Antialiasing);
+  for (const auto& paint_call : paint_calls_) paint_call(painter);
+}
+
+PaintedPage::Hotspot PaintedPage::hotspot_at(QPointF position) const {
+  const auto distance = [position](const Hotspot& hotspot) {
+    return hotspot.box.contains(position) ? QLineF(position, hotspot.box.center()).length()
+                                          : HUGE_VAL;
+  };
+  const auto nearest = std::ranges::min_element(hotspots_, {}, distance);
+  return nearest != hotspots_.end() && nearest->box.contains(position) ? *nearest : Hotspot{};
+}
+
+PaintedPageView::PaintedPageView(const QString& object_name) {
+  setObjectName(object_name);
+  setFrameShape(QFrame::NoFrame);
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  verticalScrollBar()->setSingleStep(3 * kSpacing);
+}
+
+void PaintedPageView::set_composer(PageComposer composer) {
+  composer_ = std::move(composer);
+  compose();
+}
+
+/// Lays out the page. The scroll bar sits in the margin, so the page width does not depend on it.
+void PaintedPageView::compose() {
+  constexpr double kMinPageWidth = 240.0;
+  page_ = PaintedPage(theme_of(palette()),
+                      std::max(kMinPageWidth, (width() - 2 * margin_) / text_scale()));
+  if (composer_) composer_(page_);
+  const int height = static_cast<int>(std::ceil(page_.height() * text_scale())) + 3 * kSpacing;
+  if (fits_height_to_page_) setFixedHeight(height - kSpacing);
+  verticalScrollBar()->setRange(
+      0, fits_height_to_page_ ? 0 : std::max(0, height - viewport()->height()));
+  verticalScrollBar()->setPageStep(viewport()->height());
+  setAccessibleDescription(page_.texts().join('\n'));
+  viewport()->update();
+}
+
+QTransform PaintedPageView::page_to_viewport() const {
+  return QTransform::fromTranslate(margin_, kSpacing - verticalScrollBar()->value())
+      .scale(text_scale(), text_scale());
+}
+
+void PaintedPageView::paintEvent(QPaintEvent*) {
+  QPainter painter(viewport());
+  painter.setTransform(page_to_viewport(), true);
+  page_.paint(painter);
+}
+
+void PaintedPageView::mousePressEvent(QMouseEvent* event) {
+  const PaintedPage::Hotspot hotspot =
+      page_.hotspot_at(page_to_viewport().inverted().map(event->position()));
+  if (hotspot.on_click && event->button() == Qt::LeftButton) hotspot.on_click();
+}
+
+void PaintedPageView::resizeEvent(QResizeEvent*) {
+  const int old_height = height();
+  compose();
+  // Qt does not update the viewport when the height changes during a resize event, so force it.
+  if (height() != old_height) QTimer::singleShot(0, this, [this] { setViewportMargins({}); });
+}
+
+void PaintedPageView::changeEvent(QEvent* event) {
+  const QEvent::Type type = event->type();
+  if (type == QEvent::LanguageChange || type == QEvent::PaletteChange || type == QEvent::FontChange)
+    compose();
+  QAbstractScrollArea::changeEvent(event);
+}
+
+bool PaintedPageView::viewportEvent(QEvent* event) {
+  if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
+  const auto& help_event = *static_cast<QHelpEvent*>(event);
+  const QPointF position = page_to_viewport().inverted().map(QPointF(help_event.pos()));
+  QToolTip::showText(help_event.globalPos(), page_.hotspot_at(position).tooltip.toHtmlEscaped(),
+                     this);
+  return true;
+}
+
+void paint_to_fit(QPainter& painter, const QRectF& box, const Theme& theme,
+                  const PageComposer& composer, double max_scale) {
+  for (int step = 0;; ++step) {
+    const double scale = max_scale * std::pow(0.95, step);
+    PaintedPage page(theme, box.width() / scale);
+    composer(page);
+    if (page.height() * scale > box.height() && step < 40) continue;
+    painter.save();
+    painter.translate(box.topLeft());
+    painter.scale(scale, scale);
+    page.paint(painter);
+    painter.restore();
+    return;
+  }
+}
+
+}  // namespace nines::gui

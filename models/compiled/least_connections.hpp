@@ -1,0 +1,27 @@
+// Least-connections balancing: estimates the share of requests that failed members attract when
+// each request goes to a member with the fewest open connections.
+#pragma once
+
+#include <limits>
+#include <vector>
+
+namespace nines {
+
+/// A pool of identical members.
+struct MemberPool {
+  int size = 0;
+  double hold_time_s = 0.0;  ///< time that a request holds its connection, without queueing
+  double capacity_per_s = std::numeric_limits<double>::infinity();  ///< of one member
+};
+
+/// Returns the share of all requests that each failed member receives. `fails_after_s` gives, for
+/// each failed member, how long a request holds its connection before it fails.
+///
+/// Ties are broken round-robin. For members that fail faster than the healthy ones respond, a
+/// mean-field approximation treats the connection counts as independent birth-death processes. It
+/// is within four percentage points of a simulation for 2 to 100 members and requests of 5 ms to 2
+/// s. A member that fails more slowly is assumed to hold one connection more than the others.
+std::vector<double> failed_member_shares(double requests_per_s, const MemberPool& healthy,
+                                         const std::vector<double>& fails_after_s);
+
+}  // namespace nines

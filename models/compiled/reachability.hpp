@@ -1,0 +1,47 @@
+// Reachability: compiles signals that are true while two components are connected in the network.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/compiled/compiled.hpp"
+
+namespace nines {
+
+/// Network sizes above which the compiler switches to methods that scale better.
+struct NetworkThresholds {
+  /// Above this, end points with a single link are handled by gates, outside the evaluation.
+  std::size_t max_vertices = 2'000;
+  /// Above this, services share one reachability evaluation instead of each holding the network.
+  std::size_t max_services_times_vertices = 5'000'000;
+};
+
+/// The components and links of a topology.
+struct NetworkGraph {
+  struct Link {
+    const CompiledComponent* component = nullptr;
+    std::size_t a = 0;  ///< `a` and `b` index `vertices`
+    std::size_t b = 0;
+  };
+  bool has_network = false;  ///< false: no links, so all components reach each other
+  NetworkThresholds thresholds;
+  std::vector<const CompiledComponent*> vertices;
+  std::vector<Link> links;
+};
+
+/// Returns the signal that `component` is usable, or kNone if it always is.
+SignalId usable_signal(const CompiledComponent& component);
+
+/// Returns one signal per pair, true while the network connects the pair. With `within_segment`,
+/// the path may pass only switches, as multicast requires.
+std::vector<SignalId> compile_reachability(
+    const std::string& name, const NetworkGraph& graph,
+    const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& pairs,
+    ModelBuilder& model, bool within_segment = false);
+
+/// Fills `inputs.reachable` and `inputs.witness_reachable` for the members of `group`.
+void compile_member_reachability(const CompiledGroup& group, const NetworkGraph& graph,
+                                 PolicyInputs& inputs, ModelBuilder& model, bool within_segment);
+
+}  // namespace nines

@@ -1,0 +1,348 @@
+#include "models/mechanisms/failure_modes.hpp"
+
+#include "models/mechanisms/hosts.hpp"
+#include "models/mechanisms/repair_start.hpp"
+#include "models/mechanisms/replacement.hpp"
+
+#include <cmath>
+
+namespace nines {
+namespace {
+
+std::shared_ptr<const MapSchema> repair_schema() {
+  return std::make_shared<MapSchema>(
+      MapSchema{"repair",
+                "Who repairs, and in which order.",
+                {crew_name("crew", "Name of the crew, one of `crews`."),
+                 count("priority", 1000, "1", "all alike",
+                       "Rank of the repair with crews of discipline `priority` or `preemptive`: "
+                       "1 comes first.")}});
+}
+
+std::shared_ptr<const MapSchema> common_cause_schema() {
+  return std::make_shared<MapSchema>(MapSchema{
+      "strike",
+      "Makes members of the domain fail.",
+      {parameter(
+           "mode", ValueType::text,
+           "Name of the failure mode in which the members fail. Members without this mode are "
+           "spared.")
+           .required(),
+       quantity(
+           "probability", Dimension::fraction,
+           "Probability that the shock hits a member that is up, independently for each member.")
+           .by_default("100 %", "a shock that spares nobody, as in the Marshall-Olkin model")
+           .above_zero()}});
+}
+
+std::shared_ptr<const MapSchema> component_cost_schema() {
+  return std::make_shared<MapSchema>(MapSchema{
+      "cost",
+      "Prices of one component.",
+      {quantity("buy", Dimension::money,
+                "Purchase price, paid once in the `lifetime` under `costs`."),
+       quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent."),
+       quantity("repair", Dimension::money,
+                "Price of each failure: visit, parts, work. A failure mode may have a "
+                "`repair_cost` of its own."),
+       count("owned", 1e6, "", "",
+             "Number of components of this entry, from the first, that are bought already. "
+             "Their `buy` is not paid again.")}});
+}
+
+Parameter mean_time_key(std::string key, std::string help) {
+  return parameter(std::move(key), ValueType::mean_time, std::move(help)).above_zero();
+}
+
+}  // namespace
+
+DistributionPtr time_to_failure_of(const Settings& mode) {
+  if (mode.has("time_to_failure")) return mode.distribution("time_to_failure");
+  if (mode.has("mttf")) return mode.distribution("mttf");
+  // AFR is the probability of failing within a year of operation: 1 - exp(-1 y / MTTF) (Seagate,
+  // "Hard disk drive reliability and MTBF / AFR").
+  if (mode.has("afr")) return exponential(-kYear_s / std::log1p(-mode.number("afr")));
+  // FIT counts failures in 1e9 hours (JEDEC JESD85A).
+  if (mode.has("fit")) return exponential(1e9 * 3600.0 / mode.number("fit"));
+  const double availability = mode.number("availability");
+  const double repair_s =
+      (mode.has("mttr") ? mode.distribution("mttr") : mode.distribution("time_to_repair"))->mean();
+  return exponential(repair_s * availability / (1.0 - availability));
+}
+
+DistributionPtr time_to_repair_of(const Settings& mode) {
+  // A common-cause shock is over at once; each member that it hits has its own repair.
+  return mode.has("strike") ? deterministic(0.0)
+         : mode.has("mttr") ? mode.distribution("mttr")
+                            : mode.distribution("time_to_repair");
+}
+
+bool takes_component_down(const Settings& mode) {
+  return !mode.has("degraded") && !mode.has("strike") && mode.text("effect") != "mute";
+}
+
+namespace {
+
+Parameter degraded_key() {
+  Parameter degraded = quantity(
+      "degraded", Dimension::fraction,
+      "Fraction of its capacity that the component keeps while the failure lasts; it stays up. The "
+      "clocks of its other modes run on, and fractions of several modes multiply.");
+  degraded.min_exclusive = degraded.max_exclusive = true;
+  return degraded;
+}
+
+std::shared_ptr<const MapSchema> make_failure_mode_schema() {
+  Parameter afr = quantity("afr", Dimension::fraction,
+                           "Annual failure rate: probability that the component fails in this mode "
+                           "within a year of operation. The time to failure is exponential.");
+  afr.min_exclusive = afr.max_exclusive = true;
+  const Parameter fit =
+      parameter("fit", ValueType::number,
+                "Number of failures in 1e9 hours of operation. The time to failure is exponential.")
+          .above_zero();
+  Parameter availability = quantity(
+      "availability", Dimension::fraction,
+      "Share of the time for which the component would be up if it had this mode alone. "
+      "With the time to repair it gives the mean of an exponential time to failure. "
+      "Without a time to repair, `mttr` is 1h: that sets the number and length of outages.");
+  availability.min_exclusive = availability.max_exclusive = true;
+
+  auto schema = std::make_shared<MapSchema>();
+  schema->name = "failure mode";
+  schema->help = "One way in which a component fails.";
+  schema->parameters = {
+      random_time("time_to_failure",
+                  "Operating time from new, or from the end of the last repair, until the "
+                  "component fails in this mode."),
+      mean_time_key("mttf", "Mean time to failure. The time is exponential."),
+      afr,
+      fit,
+      availability,
+      random_time("time_to_repair",
+                  "Time from the start of the repair until the component is as good as new.")
+          .allow_crew(),
+      mean_time_key("mttr", "Mean time to repair. The time is exponential."),
+      keyword(
+          "effect", {"crash", "hang", "silent", "errors", "mute"},
+          "Effect of the failure. crash: the process is gone, and the host refuses connections. "
+          "hang: the component accepts connections and never answers. silent: the host, or the "
+          "path to it, is gone. errors: the component answers with errors, and no client tries "
+          "again. These four take the component down; detection sees each differently. mute: the "
+          "component serves on, but its heartbeats or VRRP advertisements stop.")
+          .by_default("crash", "the commonest failure of software"),
+      degraded_key(),
+      parameter("counts_as", ValueType::text,
+                "What its downtime is told as in the table of where it comes from, such as "
+                "hardware. Default: the name of the failure mode."),
+      boolean(
+          "renews",
+          "Whether a repair makes the part as good as new; `false`: it leaves it as old as it was, "
+          "so that a part that wears out fails ever more often.")
+          .by_default("true", "a part is replaced"),
+      replaced_key(),
+      map_of("repair", repair_schema(),
+             "Crew that does the repair. Default: each repair starts at once."),
+      boolean("destroys_data",
+              "Whether the failure destroys the data of the component. Its group must then copy or "
+              "rebuild them."),
+      map_of("strike", common_cause_schema(),
+             "Common-cause failure: the members of the domain fail, and each has a repair of "
+             "its own. Without `strike` the members are only unusable until the domain is "
+             "repaired. It replaces the time to repair."),
+      quantity(
+          "repair_cost", Dimension::money,
+          "Price of each failure in this mode. It replaces the component's `cost: {repair: …}`."),
+      repair_starts_key(),
+  };
+  schema->exactly_one_of = {{"time_to_failure", "mttf", "afr", "fit", "availability"},
+                            {"time_to_repair", "mttr", "strike"}};
+  return schema;
+}
+
+}  // namespace
+
+const std::shared_ptr<const MapSchema>& failure_mode_schema() {
+  static const std::shared_ptr<const MapSchema> schema = make_failure_mode_schema();
+  return schema;
+}
+
+const std::string& crew_of(const Settings& mode) {
+  const bool has_crew = mode.has("repair") && mode.map("repair").has("crew");
+  return has_crew ? mode.map("repair").name("crew").name : mode.crew("time_to_repair");
+}
+
+Settings induced_mode_settings(const std::string& cause_category, const Setting& repair_time) {
+  Settings mode;
+  const auto set = [&](const char* key, auto value) {
+    Setting setting;
+    setting.value = std::move(value);
+    mode.values[key] = std::move(setting);
+  };
+  set("time_to_failure", never());
+  mode.values["time_to_repair"] = repair_time;
+  set("effect", std::string("crash"));
+  set("counts_as", cause_category);
+  set(kIsCauseKey, true);
+  set(kInducedKey, true);
+  return mode;
+}
+
+std::vector<Parameter> failable_component_keys() {
+  return {
+      table("failures", failure_mode_schema(), "Failure modes of the component, by name."),
+      quantity("age", Dimension::duration, "Age of the component when a run starts.")
+          .by_default("0s", "a run starts with all components new"),
+      random_time("restart",
+                  "Time from the end of a repair until the component is up again. "
+                  "The clocks of its failure modes stand still meanwhile."),
+      tagged_names("domain", "domain", {"spread"},
+                   "Failure domains that contain the component, all of a list. With {spread: […]} "
+                   "the components of a range are distributed over the domains in turn."),
+      names("needs", "component, group or domain",
+            "Components, groups or domains that must be available to the component. In a "
+            "topology with links, an end point must also reach the components and groups."),
+      names("needs_any", "component, group or domain",
+            "Components, groups or domains of which at least one must be available, such as "
+            "two power feeds."),
+      map_of("cost", component_cost_schema(), "Prices of one component.")};
+}
+
+std::vector<Parameter> serving_component_keys() {
+  std::vector<Parameter> parameters = failable_component_keys();
+  parameters.push_back(quantity("capacity", Dimension::rate,
+                                "Highest rate of requests that the component can serve. Default: "
+                                "no limit, and no time per request.")
+                           .above_zero());
+  parameters.push_back(count(
+      "maxconn", 1e5, "1", "one queue, one server: M/M/1",
+      "Number of requests that the component works on at once, each at the rate capacity/maxconn. "
+      "Further requests wait in its queue (HAProxy Configuration Manual, `maxconn`)."));
+  parameters.push_back(boolean(
+      "forwards",
+      "Whether the component forwards traffic that is not addressed to it, as a bridge does."));
+  parameters.push_back(runs_on_key());
+  parameters.push_back(host_capacity_key());
+  return parameters;
+}
+
+Parameter latency_key() {
+  return quantity("latency", Dimension::duration,
+                  "Latency in one direction. The request and the response each take this time.")
+      .by_default("0s", "negligible beside what is served");
+}
+
+namespace {
+
+CompiledMode make_compiled_mode(const TableEntry& entry, ModeId id, const Settings& component) {
+  const Settings& mode = entry.settings;
+  CompiledMode compiled;
+  compiled.name = entry.name.name;
+  compiled.behaves_like = mode.has(kImitatesKey) ? mode.text(kImitatesKey) : compiled.name;
+  compiled.id = id;
+  compiled.capacity_factor = mode.number_or("degraded", 1.0);
+  const double default_cost =
+      component.has("cost") ? component.map("cost").number_or("repair", 0.0) : 0.0;
+  compiled.repair_cost = mode.number_or("repair_cost", default_cost);
+  compiled.mean_repair_s = time_to_repair_of(mode)->mean();
+  compiled.destroys_data = mode.boolean("destroys_data");
+  compiled.human_caused = mode.has(kInducedKey);
+  using FailureSign = CompiledMode::FailureSign;
+  const std::string& effect = mode.text("effect");
+  compiled.sign = effect == "hang"     ? FailureSign::hangs
+                  : effect == "silent" ? FailureSign::silent
+                  : effect == "errors" ? FailureSign::errors
+                  : effect == "mute"   ? FailureSign::mute
+                                       : FailureSign::refused;
+  if (mode.has("strike")) {
+    compiled.common_cause_mode = mode.map("strike").text("mode");
+    compiled.common_cause_probability = mode.map("strike").number("probability");
+  }
+  return compiled;
+}
+
+/// Returns true if the mode has the key `replaced` and is not a scripted fault's imitation.
+bool has_age_replacement(const Settings& mode) {
+  return mode.has("replaced") && !mode.has(kImitatesKey);
+}
+
+void compile_replacements(CompiledComponent& component, const Settings& settings,
+                          ModelBuilder& model) {
+  const std::vector<TableEntry>& failures = settings.table("failures");
+  for (std::size_t i = 0; i < failures.size(); ++i) {
+    if (!has_age_replacement(failures[i].settings)) continue;
+    const Settings& replaced = failures[i].settings.map("replaced");
+    CompiledMode replacement_mode;
+    replacement_mode.name = replacement_mode.behaves_like = failures[i].name.name + " replaced";
+    replacement_mode.id = model.mode(component.id, component.modes.size());
+    replacement_mode.repair_cost = replaced.number_or("cost", 0.0);
+    component.modes.push_back(std::move(replacement_mode));
+    compile_replacement(component, component.modes[i].id, component.modes.back().id,
+                        failures[i].settings.boolean("renews"), model);
+  }
+}
+
+}  // namespace
+
+double purchase_price(const Settings& component) {
+  if (!component.has("cost") || component.map("cost").has("owned")) return 0.0;
+  return component.map("cost").number_or("buy", 0.0);
+}
+
+CompiledComponent compile_failable_component(const std::string& name, const Settings& settings,
+                                             ModelBuilder& model, std::vector<CrewJob>& jobs) {
+  CompiledComponent component;
+  component.name = name;
+  if (settings.has("capacity")) component.capacity_per_s = settings.number("capacity");
+  component.concurrency = static_cast<int>(settings.number_or("maxconn", 1.0));
+  component.latency_s = settings.number_or("latency", 0.0);
+  component.has_restart = settings.has("restart");
+  if (settings.has("cost"))
+    component.running_cost_per_s = settings.map("cost").number_or("run", 0.0);
+  component.purchase_price = purchase_price(settings);
+
+  std::vector<ModeSpec> specs;
+  const std::vector<TableEntry>& failures = settings.table("failures");
+  for (const TableEntry& entry : failures) {
+    const Settings& mode = entry.settings;
+    ModeSpec spec;
+    spec.name = entry.name.name;
+    if (mode.has("counts_as")) {
+      spec.cause_category = mode.text("counts_as");
+    } else if (mode.has(kImitatesKey)) {
+      spec.cause_category = mode.text(kImitatesKey);
+    }
+    spec.lifetime = time_to_failure_of(mode);
+    spec.repair_time = time_to_repair_of(mode);
+    spec.effect = takes_component_down(mode) ? FailureEffect::down : FailureEffect::degraded;
+    spec.repair_start = mode.has("repair_starts") || !crew_of(mode).empty()
+                            ? RepairStart::by_reaction
+                            : RepairStart::immediate;
+    spec.initial_age_s = settings.number("age");
+    spec.is_root_cause = mode.has(kIsCauseKey);
+    spec.keeps_age = mode.has("renews") && !mode.boolean("renews");
+    specs.push_back(std::move(spec));
+  }
+  for (const TableEntry& entry : failures) {
+    if (!has_age_replacement(entry.settings)) continue;
+    specs.push_back(make_replacement_mode(entry.name.name, entry.settings.map("replaced"),
+                                          settings.number("age")));
+  }
+  component.id = model.add_component(
+      name, std::move(specs), settings.has("restart") ? settings.distribution("restart") : nullptr);
+  component.up = model.up_signal(component.id);
+  for (std::size_t i = 0; i < failures.size(); ++i) {
+    const Settings& mode = failures[i].settings;
+    const ModeId id = model.mode(component.id, i);
+    CompiledMode compiled = make_compiled_mode(failures[i], id, settings);
+    if (!crew_of(mode).empty()) {
+      const double priority = mode.has("repair") ? mode.map("repair").number("priority") : 1.0;
+      jobs.push_back({name + "/" + compiled.name, crew_of(mode), id, static_cast<int>(priority)});
+    }
+    component.modes.push_back(std::move(compiled));
+  }
+  compile_replacements(component, settings, model);
+  return component;
+}
+
+}  // namespace nines

@@ -1,0 +1,51 @@
+// Failure modes, and the other keys shared by all components that can fail: age, restart, domains,
+// dependencies and capacity.
+//
+// This folder holds the mechanisms: the behaviours that policies and the topology compiler add to a
+// model, such as detection, failover, repair crews, maintenance and autoscaling. A typical file
+// declares its YAML keys, defines a `Reaction` whose `Plan` holds the ids of its cells and timers,
+// and adds both to the model in a `compile_…` function. Start with this file, then read
+// scripted_faults.cpp (a short example) and detection.hpp.
+#pragma once
+
+#include "models/compiled/compiled.hpp"
+#include "models/declarations/declaration.hpp"
+#include "models/mechanisms/crew.hpp"
+
+namespace nines {
+
+const std::shared_ptr<const MapSchema>& failure_mode_schema();
+
+/// Returns the mode's distribution, from whichever key is given: `mttf`, `afr`, `fit` and so on.
+DistributionPtr time_to_failure_of(const Settings& mode);
+DistributionPtr time_to_repair_of(const Settings& mode);
+bool takes_component_down(const Settings& mode);
+/// Returns the name of the crew given by `repair` or `by(…)`; empty if the repair needs no crew.
+const std::string& crew_of(const Settings& mode);
+
+/// Internal key of a scripted fault's mode: the name of the failure mode that it imitates.
+inline constexpr const char* kImitatesKey = "imitates";
+
+/// Internal key: the consequences of the mode's failure are attributed to the mode itself.
+inline constexpr const char* kIsCauseKey = "is cause";
+/// Internal key: operators cause the failure, and its end does not count as a repair.
+inline constexpr const char* kInducedKey = "brought about";
+/// Returns the settings of a mode that fails only when a reaction calls `Context::fail`.
+Settings induced_mode_settings(const std::string& cause_category, const Setting& repair_time);
+
+/// Returns the keys of every component that can fail: `failures`, `age`, `restart` and so on.
+std::vector<Parameter> failable_component_keys();
+/// Returns `failable_component_keys()` plus the keys of a server: `capacity`, `maxconn` and so on.
+std::vector<Parameter> serving_component_keys();
+/// Declares the `latency` key of a component that requests pass through.
+Parameter latency_key();
+
+/// Adds a component and its failure modes to `model`. Times to failure count operating time. Modes
+/// that are repaired by a crew are appended to `jobs`.
+CompiledComponent compile_failable_component(const std::string& name, const Settings& settings,
+                                             ModelBuilder& model, std::vector<CrewJob>& jobs);
+
+/// Returns the price still to be paid for a component: 0 if the component is already owned.
+double purchase_price(const Settings& component);
+
+}  // namespace nines

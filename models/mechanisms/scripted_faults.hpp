@@ -1,0 +1,31 @@
+// Scripted faults: failures at given times, in addition to the random ones.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "models/compiled/compiled.hpp"
+#include "models/mechanisms/schedule.hpp"
+
+namespace nines {
+
+/// Returns the schema of an entry of `faults`.
+std::shared_ptr<const MapSchema> scripted_fault_schema();
+
+/// Returns the failure mode that a scripted fault adds to its component; it never fails at random.
+/// The mode copies `imitated` or, if that is null, has the fault's `effect`.
+Settings scripted_mode_settings(const Settings& fault, const Settings* imitated);
+
+/// Returns a mode for manually injected faults, which neither fails nor is repaired by itself.
+Settings manual_fault_settings();
+
+/// Modes that fail together on a schedule. Faults with equal `phase` share one random delay.
+struct ScriptedFault {
+  std::string name;
+  Schedule schedule;
+  std::vector<ModeId> modes = {};  ///< their components must be declared as governed
+};
+void compile_scripted_faults(const std::vector<ScriptedFault>& faults, ModelBuilder& model);
+
+}  // namespace nines

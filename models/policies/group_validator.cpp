@@ -1,0 +1,87 @@
+#include "models/policies/group_validator.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace nines {
+
+const std::vector<TableEntry>& MemberFacts::failures() const {
+  static const std::vector<TableEntry> no_failures;
+  return is_group() ? no_failures : settings->table("failures");
+}
+
+bool MemberFacts::can_lose_data() const {
+  return std::ranges::any_of(
+      failures(), [](const TableEntry& mode) { return mode.settings.boolean("destroys_data"); });
+}
+
+bool GroupFacts::can_lose_data() const {
+  return std::ranges::any_of(members, &MemberFacts::can_lose_data);
+}
+
+bool GroupFacts::has_member(const std::string& member_name) const {
+  return std::ranges::any_of(members,
+                             [&](const MemberFacts& member) { return member.name == member_name; });
+}
+
+void GroupValidator::report_no_effect(const Settings& section, const char* key,
+                                      const std::string& reason, std::string hint) const {
+  if (!section.is_explicit(key)) return;
+  report(section.at(key), fmt::format("'{}' has no effect: {}", key, reason), std::move(hint));
+}
+
+void GroupValidator::check_one_per_member(const Settings& section, const char* key) const {
+  if (!section.has(key)) return;
+  const std::size_t count = section.numbers(key).size();
+  if (count == group_.members.size()) return;
+  report(section.at(key).span,
+         fmt::format("'{}' has {} number{}; group '{}' has {} members", key, count,
+                     count == 1 ? "" : "s", group_.name, group_.members.size()));
+}
+
+bool GroupValidator::require_components() const {
+  for (const MemberFacts& member : group_.members) {
+    if (!member.is_group()) continue;
+    report(settings().at("members").span,
+           fmt::format("group '{}' is a member of '{}', which stores something on each of its "
+                       "members; expected components",
+                       member.name, group_.name));
+    return false;
+  }
+  return true;
+}
+
+bool GroupValidator::require_replicas() const {
+  if (!require_components()) return false;
+  if (group_.members.size() > 1 || !settings().has("copies")) return true;
+  report(settings().at("copies").span, "'copies' is 1; expected at least 2");
+  return false;
+}
+
+void GroupValidator::check_witness() const {
+  if (!group_.witness) return;
+  const MemberFacts& witness = *group_.witness;
+  if (group_.has_member(witness.name)) {
+    report(settings().at("witness").span,
+           fmt::format("'{}' is a member of group '{}' and has a vote already", witness.name,
+                       group_.name));
+  }
+  if (witness.kind != nullptr && !witness.has_network_role(NetworkRole::end_point) &&
+      !witness.has_network_role(NetworkRole::storage)) {
+    report(settings().at("witness").span,
+           fmt::format("'{}' is a {}; it cannot vote", witness.name, witness.kind->schema.name));
+  }
+}
+
+void GroupValidator::check_resync_keys(const Settings& replication) const {
+  if (replication.is_invalid("resync") || replication.is_invalid("data") ||
+      replication.has("resync") == replication.has("data")) {
+    return;
+  }
+  report(replication.at(replication.has("resync") ? "resync" : "data"),
+         "'resync' and 'data' go together: how fast, and how much",
+         "write resync: 80MB/s and data: 200GB");
+}
+
+}  // namespace nines

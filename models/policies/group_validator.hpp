@@ -1,0 +1,140 @@
+// Validation of a group: the facts that a policy may inspect, and the checks that policies share.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "models/components/kind.hpp"
+
+namespace nines {
+
+/// A member of a group, or its witness.
+struct MemberFacts {
+  std::string name;
+  const ComponentKind* kind = nullptr;        ///< null if the member is a group
+  const Settings* settings = nullptr;         ///< null if the member is a group
+  const Settings* stream_settings = nullptr;  ///< its `stream` component; null if it has none
+  /// Name of an earlier group with the same policy and this member, or empty.
+  std::string earlier_group = {};
+  bool is_cascaded = false;  ///< replicates from another replica, not from the primary
+  bool has_network_dependency = false;
+  bool is_group() const { return settings == nullptr; }
+  bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
+  const std::vector<TableEntry>& failures() const;
+  /// True if one of the member's failure modes has `destroys_data`.
+  bool can_lose_data() const;
+};
+
+/// The requests that one service sends through a group.
+struct TrafficFacts {
+  std::string service;
+  SourceSpan location;
+  const std::vector<TableEntry>* load_profile = nullptr;
+  double offered_per_s = 0.0;  ///< at 100 % load; 0 if the service has no workload
+  bool has_writes = false;
+  bool is_direct = false;  ///< false if the requests arrive through a queue
+  bool has_surges_or_growth = false;
+  struct DownstreamGroup {
+    std::string group;
+    std::optional<double> capacity_per_s;  ///< empty unless every member has a `capacity`
+    bool is_alternative = false;           ///< one of several groups that share the load
+    bool operator==(const DownstreamGroup&) const = default;
+  };
+  /// The groups that consume this group's writes, if it is a queue.
+  std::optional<std::vector<DownstreamGroup>> downstream = {};
+};
+
+struct GroupFacts {
+  std::string name;
+  SourceSpan location;
+  const Settings* settings = nullptr;
+  std::vector<MemberFacts> members;
+  std::optional<MemberFacts> witness;
+  std::vector<std::string> parent_groups;  ///< names of the groups that contain this one
+  std::vector<TrafficFacts> traffic;
+  bool is_networked = false;  ///< the topology has links
+  /// Every member depends on a component or group across the network.
+  bool has_network_dependency = false;
+  bool has_heartbeat_routes = false;  ///< the heartbeat settings have `over`
+  bool can_lose_data() const;
+  bool has_member(const std::string& member_name) const;
+};
+
+/// Checks the settings of one group, and passes each error to a handler.
+class GroupValidator {
+ public:
+  using ErrorHandler = std::function<void(SourceSpan, std::string message, std::string hint)>;
+  GroupValidator(const GroupFacts& group, ErrorHandler on_error)
+      : group_(group), on_error_(std::move(on_error)) {}
+
+  const GroupFacts& group() const { return group_; }
+  const Settings& settings() const { return *group_.settings; }
+
+  void report(SourceSpan location, std::string message, std::string hint = {}) const {
+    on_error_(location, std::move(message), std::move(hint));
+  }
+  /// Reports an error at the setting's key rather than at its value.
+  void report(const Setting& setting, std::string message, std::string hint = {}) const {
+    on_error_(setting.key_span, std::move(message), std::move(hint));
+  }
+  /// Reports that `key` has no effect, if the document sets it explicitly.
+  void report_no_effect(const Settings& section, const char* key, const std::string& reason,
+                        std::string hint = {}) const;
+  void report_no_effect(const char* key, const std::string& reason, std::string hint = {}) const {
+    report_no_effect(settings(), key, reason, std::move(hint));
+  }
+
+  // Checks that several policies share.
+  /// Checks that the list under `key` has one number for each member.
+  void check_one_per_member(const Settings& section, const char* key) const;
+  /// Reports an error and returns false if a member is a group rather than a component.
+  bool require_components() const;
+  /// Calls `require_components`, and also rejects shards with `copies: 1`.
+  bool require_replicas() const;
+  void check_witness() const;
+  /// Checks that `resync` and `data` are either both set or both absent.
+  void check_resync_keys(const Settings& replication) const;
+  /// Checks `detection` and the failover keys that depend on it.
+  void check_detection() const;
+  /// Checks the size limits, schedule and utilisation target under `scaling`.
+  void check_scaling() const;
+  void check_scheduled_scaling(const Settings& scaling) const;
+  void check_scaling_stages(const Settings& scaling) const;
+  void check_overload() const;
+
+ private:
+  void check_utilisation_inputs(const Setting& setting, const char* key) const;
+  void check_failover() const;
+  void check_health_check(const Settings& health_check) const;
+  void check_vrrp(const Settings& vrrp) const;
+  void check_tracked_mode(const LocatedName& mode) const;
+
+  const GroupFacts& group_;
+  ErrorHandler on_error_;
+};
+
+/// What the search for cut sets must know about a group. It is derived from the settings
+/// independently of `Policy::prepare`, so that the two cross-check each other.
+struct GroupStructure {
+  std::size_t min_healthy = 1;  ///< members, or votes, that must be available
+  std::size_t min_healthy_for_reads = 1;
+  /// Descriptions of effects that may take the group down but appear in no cut set.
+  std::vector<std::string> unmodelled_effects = {};
+  /// Descriptions of delays and other effects that make component states depend on each other.
+  std::vector<std::string> timing_effects = {};
+  /// Like `unmodelled_effects`, for causes that simulating a single failure would also miss.
+  std::vector<std::string> unmodelled_causes = {};
+  /// Votes that a serving member must reach, its own and the witness's included; 0: no quorum.
+  std::size_t majority_votes = 0;
+  /// True if a serving member must reach `min_healthy` members; false if the client must.
+  bool member_must_reach_peers = false;
+  /// By member: 0 if it does not count towards `min_healthy` for writes. Empty: all count.
+  std::vector<int> counts_for_writes = {};
+};
+/// Adds to `structure` the effects that delay a failover or may make it fail.
+void add_failover_limits(const Settings& settings, GroupStructure& structure);
+
+}  // namespace nines

@@ -1,0 +1,16 @@
+// Loading of a study, shared by `nines study` and `nines plan`.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "studies/cli/options.hpp"
+#include "studies/study/study.hpp"
+
+namespace nines::cli {
+
+/// Loads a study by path or library name, without validating its designs. If it has errors, prints
+/// them and returns nullopt. Throws `std::runtime_error` if the file cannot be read.
+std::optional<LoadedStudy> load_study_and_report(const std::string& path_or_name);
+
+}  // namespace nines::cli

@@ -1,0 +1,25 @@
+#include "studies/estimate/cpu_time.hpp"
+
+#include <algorithm>
+
+namespace nines {
+
+double cpu_per_event_us(const System& system) {
+  const Model& model = *system.model;
+  double number_count = 0.0;
+  for (const Evaluation& evaluation : model.evaluations) number_count += evaluation.number_count;
+  return 0.15 +
+         std::min(1.2, 0.008 * static_cast<double>(model.cells.size() + model.timers.size())) +
+         std::min(3.0, 0.0125 * number_count);
+}
+
+double estimated_cpu_s(const System& system, const RunsSummary& summary) {
+  constexpr double kCpuPerRunOrOutage_us = 2.0;
+  auto runs_and_outages = static_cast<double>(summary.runs);
+  for (const ServiceSummary& service : summary.services)
+    runs_and_outages += service.outage_counts.x;
+  return 1e-6 * (cpu_per_event_us(system) * static_cast<double>(summary.events) +
+                 kCpuPerRunOrOutage_us * runs_and_outages);
+}
+
+}  // namespace nines

@@ -1,0 +1,15 @@
+// Estimates CPU time from event counts. Limits on work use this estimate instead of the clock, so
+// that results are the same on every machine.
+#pragma once
+
+#include "models/measures/outages.hpp"
+#include "topologies/compiling/compile.hpp"
+
+namespace nines {
+
+/// Returns the CPU time of one event. The fit is within a factor of 2 for most library topologies.
+double cpu_per_event_us(const System& system);
+/// Returns the approximate CPU time of the plain runs in `summary`.
+double estimated_cpu_s(const System& system, const RunsSummary& summary);
+
+}  // namespace nines

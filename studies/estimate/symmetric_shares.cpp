@@ -1,0 +1,105 @@
+#include "studies/estimate/symmetric_shares.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "topologies/compiling/symmetry.hpp"
+
+namespace nines {
+namespace {
+
+/// In larger topologies, the share of a single component is too small to matter.
+constexpr std::size_t kMaxSymmetryComponents = 2'000;
+
+class SymmetricShareAverager {
+ public:
+  SymmetricShareAverager(const Topology& topology, const System& system) {
+    for (const InterchangeableSet& set : find_interchangeable(topology, system)) {
+      for (const InterchangeableSet::SymmetricUnit& unit : set.units)
+        set_by_component_[system.model->components[index(unit.components.front())].name] =
+            set_sizes_.size();
+      set_sizes_.push_back(set.units.size());
+    }
+    for (const TopologyComponent& c : topology.components) {
+      if (c.has_network_role(NetworkRole::link)) link_names_.insert(c.name);
+    }
+  }
+
+  void average(std::vector<CauseShare>& shares) const {
+    std::map<SymmetryPattern, std::vector<Estimate*>> by_pattern;
+    for (CauseShare& entry : shares) {
+      if (const auto pattern = pattern_of(entry.names))
+        by_pattern[*pattern].push_back(&entry.share);
+    }
+    for (const auto& [pattern, equivalent] : by_pattern) {
+      const auto count = static_cast<double>(equivalent.size());
+      if (equivalent.size() < 2 || std::abs(count_combinations(pattern) - count) > 0.5) continue;
+      Estimate mean{0.0, 0.0, 0.0};
+      for (const Estimate* e : equivalent) {
+        mean = {mean.value + e->value / count, mean.low + e->low / count,
+                mean.high + e->high / count};
+      }
+      const auto is_near = [&](const Estimate* e) {
+        return std::abs(e->value - mean.value) <= mean.high - mean.low;
+      };
+      if (!std::ranges::all_of(equivalent, is_near)) continue;
+      for (Estimate* e : equivalent) *e = mean;
+    }
+    std::ranges::stable_sort(shares, std::greater<>(),
+                             [](const CauseShare& s) { return s.share.value; });
+  }
+
+ private:
+  static constexpr std::size_t kNotInterchangeable = SIZE_MAX;
+  /// The count of each name in a cause or cut set, with components replaced by their symmetry set.
+  using SymmetryPattern = std::map<std::pair<std::size_t, std::string>, std::size_t>;
+
+  /// Returns nullopt if `names` includes a link, which is tied to the components at its ends.
+  std::optional<SymmetryPattern> pattern_of(const std::vector<std::string>& names) const {
+    SymmetryPattern pattern;
+    for (const std::string& name : names) {
+      const std::string component = name.substr(0, std::min(name.find('/'), name.find(": ")));
+      if (link_names_.contains(component)) return std::nullopt;
+      const auto set = set_by_component_.find(component);
+      ++pattern[set == set_by_component_.end()
+                    ? std::pair(kNotInterchangeable, name)
+                    : std::pair(set->second, name.substr(component.size()))];
+    }
+    return pattern;
+  }
+
+  /// Returns the number of ways to fill `pattern` with distinct components.
+  double count_combinations(const SymmetryPattern& pattern) const {
+    std::map<std::size_t, std::size_t> used;
+    double combinations = 1.0;
+    for (const auto& [key, multiplicity] : pattern) {
+      for (std::size_t i = 1; i <= multiplicity && key.first != kNotInterchangeable; ++i) {
+        combinations *=
+            static_cast<double>(set_sizes_[key.first] - used[key.first]++) / static_cast<double>(i);
+      }
+    }
+    return combinations;
+  }
+
+  std::map<std::string, std::size_t> set_by_component_;
+  std::vector<std::size_t> set_sizes_;
+  std::set<std::string> link_names_;
+};
+
+}  // namespace
+
+void average_symmetric_shares(const Topology& topology, const System& system,
+                              Estimates& estimates) {
+  // Hosts and guests are not really symmetric, because each guest starts on a particular host.
+  const auto is_guest = [](const TopologyComponent& c) { return !c.hosts.empty(); };
+  if (topology.components.size() > kMaxSymmetryComponents ||
+      std::ranges::any_of(topology.components, is_guest))
+    return;
+  const SymmetricShareAverager averager(topology, system);
+  for (ServiceEstimates& service : estimates.services) {
+    averager.average(service.downtime_by_cause);
+    averager.average(service.downtime_by_cut_set);
+  }
+}
+
+}  // namespace nines

@@ -1,0 +1,67 @@
+// Internal to studies/exact: solving as one chain or as independent modules, and shared helpers.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/solve/combine.hpp"
+#include "engine/solve/explore.hpp"
+#include "studies/exact/exact.hpp"
+
+namespace nines {
+
+/// If `progress_suffix` is not null, its current text is appended to each progress message.
+ExploreOptions make_explore_options(const ExactRequest& request,
+                                    const std::string* progress_suffix = nullptr);
+
+/// Solves the whole system as one CTMC.
+ExactSolution solve_single_chain(const System& system, const ExactRequest& request);
+
+/// Averages a service's request metrics over states, weighted by their probabilities.
+class LoadAccumulator {
+ public:
+  void add(const ServiceNumbers& numbers, double probability, bool with_responses);
+  ExactService::LoadMetrics metrics() const;
+
+ private:
+  ExactService::LoadMetrics sums_;
+  double offered_per_s_ = 0.0;
+  double timed_requests_per_s_ = 0.0;  ///< served requests that have a finite response time
+  double weighted_response_time_ = 0.0;
+};
+
+inline Estimate exact_estimate(double value) { return {value, value, value}; }
+
+/// Returns the failover and data-loss metrics of `group`. `reward_rate` gives a measure per second.
+ExactGroup make_exact_group(const CompiledGroup& group,
+                            const std::function<double(MeasureId)>& reward_rate,
+                            double split_brain_fraction);
+
+/// Sets the session metrics of `out`. Sessions can start for `open_fraction` of the time.
+void set_session_metrics(const CompiledSessions& sessions, double lost_per_s, double open_fraction,
+                         ExactService& out);
+
+/// Returns the steady-state reward per second of each measure.
+std::vector<double> compute_reward_rates(const Model& model, const StateSpace& space,
+                                         const Vector& probability);
+
+struct SolvedModule {
+  std::vector<ComponentId> components;
+  std::size_t state_count = 0;
+  std::size_t transition_count = 0;
+  std::string method;
+  double residual = 0.0;
+  ModuleMarginal steady_marginal;
+  std::vector<ModuleMarginal> transient_marginals;  ///< at each of `ExactRequest::time_points_s`
+  std::string transient_error;        ///< why `transient_marginals` is incomplete; else empty
+  std::vector<double> rewards_per_s;  ///< by measure, in steady state
+};
+
+/// Partitions the system into independent modules, and solves each as its own CTMC.
+std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest& request);
+
+/// Combines independently solved modules into the metrics of the whole system.
+ExactSolution combine_modules(const System& system, const ExactRequest& request,
+                              const std::vector<SolvedModule>& modules);
+
+}  // namespace nines

@@ -1,0 +1,49 @@
+// Grades a student's attempts at questions and exercises, and adds up the score of a lesson.
+#pragma once
+
+#include "studies/lesson/design_rules.hpp"
+#include "studies/lesson/homework.hpp"
+#include "studies/lesson/step_result.hpp"
+
+namespace nines {
+
+/// Relative error allowed in a calculation exercise. For an availability, the tolerance applies to
+/// the unavailability.
+inline constexpr double kCalculationTolerance = 0.02;
+
+struct Grade {
+  StepResult result = {};
+  bool is_correct = false;
+  // The next three members apply only to design exercises.
+  std::string load_error = {};  ///< first error in the submitted YAML; empty if it is valid
+  std::optional<RuleViolation> violation = {};
+  std::map<std::string, bool> goals_met = {};  ///< keys: "availability", "parts", "points", "price"
+  // The next two members apply only to find exercises.
+  std::vector<std::string> wrong_selections = {};
+  std::size_t missed_count = 0;
+  /// The parsed answer to a calculation exercise; nullopt if it is not a value of the right unit.
+  std::optional<double> typed_value = {};
+};
+
+/// Grades the answer to a multiple-choice question against a result that is already known.
+Grade grade_answer(const LessonStep& step, const Attempt& attempt, StepResult result);
+/// Grades an attempt at any step, solving or simulating the topology as needed. If `previous` is
+/// the grade of another attempt at this step, its result is reused, except in a design exercise.
+Grade grade_attempt(const LessonStep& step, const Attempt& attempt,
+                    const std::atomic<bool>& cancelled, const Grade* previous = nullptr);
+/// Grades the reference solution, to check a step. Without one, a design exercise uses `design`.
+Grade grade_solution(const LessonStep& step, const std::atomic<bool>& cancelled);
+
+struct Score {
+  std::size_t points = 0;
+  std::size_t max_points = 0;
+};
+using StepGrades = std::vector<std::optional<Grade>>;  ///< one per step; nullopt: not attempted
+inline bool earns_point(const Attempt& attempt, const std::optional<Grade>& grade) {
+  return grade && grade->is_correct && !attempt.saw_solution;
+}
+/// Returns false for unscored steps, and for questions that turned out to have no correct answer.
+bool counts_towards_score(const LessonStep& step, const std::optional<Grade>& grade);
+Score compute_score(const Lesson& lesson, const Homework& homework, const StepGrades& grades);
+
+}  // namespace nines

@@ -1,0 +1,22 @@
+// Resolves the names in a lesson to components of its topology, and reports unknown names. A domain
+// is "rack-a" or "domain:rack-a". A link declared once for several cables matches them all.
+#pragma once
+
+#include "topologies/document/topology.hpp"
+#include "topologies/language/diagnostic.hpp"
+
+namespace nines {
+
+/// Returns the full name of the one component, link or domain that matches; "" after an error.
+std::string resolve_single_component(const Topology& topology, const LocatedName& name,
+                                     Diagnostics& diagnostics);
+/// Expands names, ranges, patterns and groups to the names of components. Clients are left out.
+std::vector<std::string> resolve_failure_targets(const Topology& topology,
+                                                 const std::vector<LocatedName>& names,
+                                                 Diagnostics& diagnostics);
+/// Expands names, ranges and patterns to the names of components. A group keeps its own name.
+std::vector<std::string> resolve_find_targets(const Topology& topology,
+                                              const std::vector<LocatedName>& names,
+                                              Diagnostics& diagnostics);
+
+}  // namespace nines

@@ -1,0 +1,27 @@
+// The schema of lesson files, and the metrics that a step can show.
+#pragma once
+
+#include <span>
+
+#include "models/declarations/declaration.hpp"
+#include "studies/lesson/lesson.hpp"
+
+namespace nines {
+
+const MapSchema& lesson_schema();
+/// Returns the YAML key that selects `action` in a step.
+const char* action_key(StepAction action);
+
+/// A result of a step, which an explanation can insert as {name}.
+struct LessonMetric {
+  /// Text cannot decide an answer.
+  enum class Unit : std::uint8_t { number, duration, fraction, text };
+  const char* name;
+  Unit unit;
+  std::vector<StepAction> actions;  ///< the step actions that produce this metric
+};
+std::span<const LessonMetric> lesson_metrics();
+/// Returns null if no metric has this name.
+const LessonMetric* find_lesson_metric(const std::string& name);
+
+}  // namespace nines

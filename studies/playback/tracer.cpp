@@ -1,0 +1,265 @@
+#include "studies/playback/tracer.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace nines {
+namespace {
+
+using Tone = TraceLine::Tone;
+using Argument = TraceLine::Argument;
+
+Argument text_argument(std::string text) { return {std::move(text), std::nullopt, std::nullopt}; }
+Argument duration_argument(double duration_s) { return {{}, duration_s, std::nullopt}; }
+Argument count_argument(double count) { return {{}, std::nullopt, count}; }
+
+/// True if `signal` marks a bad release on a member. The trace shows only the errors that follow.
+bool is_release_signal(const CompiledGroup& group, SignalId signal) {
+  return std::any_of(group.members.begin(), group.members.end(), [&](const auto& member) {
+    return member.component != nullptr &&
+           std::any_of(member.component->error_sources.begin(),
+                       member.component->error_sources.end(),
+                       [&](const auto& errors) { return errors.is_ok == signal; });
+  });
+}
+
+}  // namespace
+
+Tracer::Tracer(const System& system, Listener listener)
+    : system_(&system),
+      listener_(std::move(listener)),
+      down_since_s_(system.services.size(), -1.0) {}
+
+void Tracer::on_run_begin(const Snapshot& snapshot) {
+  members_.clear();
+  vacant_roles_.clear();
+  for (const CompiledGroup& group : system_->groups) {
+    for (const CompiledGroup::Member& member : group.members) {
+      if (member.active == kNone<CellId>) continue;
+      members_.push_back({&group, &member, snapshot.state.cell(member.active) != 0,
+                          snapshot.state.value(member.usable)});
+    }
+  }
+  pending_losses_.clear();
+  mode_failed_.clear();
+  for (std::size_t m = 0; m < system_->model->modes.size(); ++m) {
+    const ComponentId component = system_->model->modes[m].component;
+    if (system_->model->components[index(component)].is_controlled) mode_failed_[m] = false;
+  }
+}
+
+void Tracer::on_event(double t_s, SlotId slot, const StateView& after) {
+  const Model& model = *system_->model;
+  const std::size_t i = index(slot);
+  if (i < model.modes.size()) {
+    trace_mode(t_s, i, after, Trigger::spontaneous);
+  } else if (i < model.modes.size() + model.restartable_components.size()) {
+    const ComponentId restarted = model.restartable_components[i - model.modes.size()];
+    const std::string& component = model.components[index(restarted)].name;
+    if (has_power(restarted, after)) {  // otherwise it restarts when power returns
+      emit_line({t_s,
+                 "restarted",
+                 component,
+                 "",
+                 Tone::plain,
+                 false,
+                 "{} has restarted",
+                 {text_argument(component)}});
+    }
+  } else {
+    // A timer with no description gets no sentence; only its effects are shown.
+    const std::string& description =
+        model.timers[i - model.modes.size() - model.restartable_components.size()].description;
+    TraceLine line{t_s, "timer", model.slot_name(slot), description, Tone::plain, true, "", {}};
+    if (!description.empty()) {
+      line.format_string = "{}";
+      line.arguments = {text_argument(description)};
+    }
+    emit_line(line);
+  }
+  for (auto& [mode, failed] : mode_failed_) {
+    const bool is_failed = after.has_failed(ModeId(static_cast<std::uint32_t>(mode)));
+    if (is_failed && !failed && mode != i) trace_mode(t_s, mode, after, Trigger::induced);
+    failed = is_failed;
+  }
+  for (MemberState& member : members_) trace_member(t_s, member, after);
+  for (const auto& [loss, amount] : pending_losses_) {
+    const auto& [is_writes, name] = loss;
+    emit_line({t_s,
+               is_writes ? "writes_lost" : "sessions_lost",
+               name,
+               fmt::format("{:.0f}", amount),
+               Tone::warning,
+               true,
+               is_writes ? "{} acknowledged writes of {} are lost" : "{} sessions of {} are lost",
+               {count_argument(std::round(amount)), text_argument(name)}});
+  }
+  pending_losses_.clear();
+}
+
+void Tracer::on_signal_change(const Snapshot& snapshot, SignalId signal, bool up, SlotId) {
+  for (std::size_t i = 0; i < system_->services.size(); ++i) {
+    if (system_->services[i].available != signal) continue;
+    const std::string& name = system_->services[i].name;
+    if (!up) {
+      down_since_s_[i] = snapshot.time_s;
+      emit_line({snapshot.time_s,
+                 "service_down",
+                 name,
+                 "",
+                 Tone::bad,
+                 true,
+                 "service {} is down",
+                 {text_argument(name)}});
+    } else {
+      emit_line({snapshot.time_s,
+                 "service_up",
+                 name,
+                 "",
+                 Tone::good,
+                 true,
+                 "service {} is available again, after {}",
+                 {text_argument(name), duration_argument(snapshot.time_s - down_since_s_[i])}});
+    }
+  }
+  for (const CompiledGroup& group : system_->groups) {
+    if (group.failovers.no_split_brain == signal) {
+      emit_line({snapshot.time_s,
+                 up ? "split_brain_ends" : "split_brain",
+                 group.name,
+                 "",
+                 up ? Tone::plain : Tone::bad,
+                 true,
+                 up ? "{}: one is active again" : "{}: two are active, split brain",
+                 {text_argument(group.name)}});
+    }
+    for (const auto& [wait, description] : group.waits) {
+      if (wait != signal || up || description == "detection" || description == "return") continue;
+      if (is_release_signal(group, signal)) continue;
+      emit_line({snapshot.time_s,
+                 "waits",
+                 group.name,
+                 description,
+                 Tone::plain,
+                 true,
+                 "{}: {}",
+                 {text_argument(group.name), text_argument(description)}});
+    }
+  }
+}
+
+void Tracer::on_reward(const Snapshot&, MeasureId measure, double amount) {
+  for (const CompiledService& service : system_->services) {
+    if (!service.sessions || service.sessions->lost_sessions != measure || !(amount >= 0.5))
+      continue;
+    pending_losses_[{false, service.name}] += amount;
+  }
+  for (const CompiledGroup& group : system_->groups) {
+    if (!group.replication || group.replication->lost_writes != measure || !(amount >= 0.5))
+      continue;
+    if (!group.replication->has_workload()) continue;
+    pending_losses_[{true, group.name}] += amount;
+  }
+}
+
+bool Tracer::has_power(ComponentId id, const StateView& state) const {
+  const auto component = std::find_if(system_->components.begin(), system_->components.end(),
+                                      [&](const CompiledComponent& c) { return c.id == id; });
+  return component == system_->components.end() || component->domains_up == kNone<SignalId> ||
+         state.value(component->domains_up);
+}
+
+void Tracer::trace_mode(double t_s, std::size_t i, const StateView& after, Trigger trigger) {
+  const Mode& mode = system_->model->modes[i];
+  const std::string& component = system_->model->components[index(mode.component)].name;
+  const std::string name = mode.name.substr(component.size() + 1);
+  const bool fails = after.has_failed(ModeId(static_cast<std::uint32_t>(i)));
+  const bool restarts =
+      !fails && after.is_restarting(mode.component) && has_power(mode.component, after);
+  const bool is_induced = trigger == Trigger::induced;
+  emit_line({t_s,
+             fails ? "fails" : "repaired",
+             component,
+             name,
+             fails ? Tone::warning : Tone::plain,
+             false,
+             fails && is_induced ? "{} fails: {}, made to fail"
+             : fails             ? "{} fails: {}"
+             : restarts          ? "{} is repaired ({}) and restarts"
+                                 : "{} is repaired ({})",
+             {text_argument(component), text_argument(name)}});
+}
+
+void Tracer::trace_member(double t_s, MemberState& m, const StateView& state) {
+  const bool usable = state.value(m.member->usable);
+  const SignalId not_leaving =
+      m.member->component != nullptr ? m.member->component->not_leaving : kNone<SignalId>;
+  const bool is_leaving = not_leaving != kNone<SignalId> && !state.value(not_leaving);
+  if (usable != m.is_usable) m.usable_changed_s = t_s;
+  if (!usable && m.is_usable && m.is_active && !is_leaving) {
+    vacant_roles_[m.group] = {m.member->name(), t_s};
+  } else if (usable && !m.is_usable && m.is_active) {
+    vacant_roles_.erase(m.group);  // the member recovered before any failover
+  }
+  m.is_usable = usable;
+  const bool active = state.cell(m.member->active) != 0;
+  if (active == m.is_active) return;
+  m.is_active = active;
+  // Skip members that scaling adds or removes: the scaling decision has its own trace line.
+  const SignalId is_present =
+      m.member->component != nullptr ? m.member->component->is_present : kNone<SignalId>;
+  const bool is_absent = is_present != kNone<SignalId> && !state.value(is_present);
+  if (std::exchange(m.is_scaled_in, is_absent) || is_absent) return;
+  const Argument name = text_argument(m.member->name());
+  const Argument group = text_argument(m.group->name);
+  const Argument elapsed = duration_argument(t_s - m.usable_changed_s);
+  // A group without roles only tracks which members are in rotation.
+  const bool has_roles = m.group->roles.active_count > 0;
+  const bool is_elected = has_roles && m.group->failovers.monitored.empty();
+  TraceLine line{t_s,         active ? "becomes_active" : "becomes_inactive",
+                 name.text,   group.text,
+                 Tone::plain, true,
+                 "",          {name, group}};
+  if (has_roles && active) {
+    line.format_string = is_elected ? "{} leads {}" : "{} is active in {}";
+    if (const auto vacancy = vacant_roles_.find(m.group); vacancy != vacant_roles_.end()) {
+      line.format_string += ", {} after {} failed";
+      line.arguments.push_back(duration_argument(t_s - vacancy->second.second));
+      line.arguments.push_back(text_argument(vacancy->second.first));
+      vacant_roles_.erase(vacancy);
+    }
+  } else if (is_leaving && !active) {
+    line.format_string =
+        has_roles ? "{} hands its role in {} over" : "{} takes {} out for planned work";
+    if (!has_roles) line.arguments = {group, name};
+  } else if (is_elected) {
+    line.format_string = "{} no longer leads {}";
+  } else if (has_roles && m.usable_changed_s == t_s && m.group->roles.has_fencing) {
+    line.format_string = "{} is switched off by {}";
+  } else if (has_roles && (usable || m.usable_changed_s == t_s)) {
+    line.format_string = "{} gives up its role in {}";
+  } else if (has_roles) {
+    line.format_string = "{} misses {}, {} after it failed";
+    line.arguments = {group, name, elapsed};
+  } else if (active) {
+    line.format_string = "{} takes {} in again";
+    line.arguments = {group, name};
+    if (usable && m.usable_changed_s > 0) {
+      line.format_string += ", after {}";
+      line.arguments.push_back(elapsed);
+    }
+  } else if (usable) {
+    m.usable_changed_s = 0.0;  // false alarm: there is no recovery to measure a delay from
+    line.format_string = "{} takes {} out, though it is up";
+    line.arguments = {group, name};
+  } else {
+    line.format_string = "{} takes {} out, {} after it failed";
+    line.arguments = {group, name, elapsed};
+  }
+  emit_line(line);
+}
+
+}  // namespace nines

@@ -1,0 +1,35 @@
+#include "studies/purchase/run_budget.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "studies/estimate/cpu_time.hpp"
+#include "studies/run/run_campaign.hpp"
+
+namespace nines {
+
+Campaign make_fixed_campaign(const CompiledDesign& design, std::uint64_t runs,
+                             const PurchaseOptions& options) {
+  Campaign campaign = design.campaign;
+  campaign.runs = runs;
+  campaign.precision.reset();
+  campaign.time_limit_s.reset();
+  campaign.sampling = Sampling::fixed;
+  campaign.measure_options.record_each_run = false;
+  campaign.threads = options.threads;
+  campaign.interrupted = options.interrupted;
+  return campaign;
+}
+
+double measure_effort_per_run_s(const CompiledDesign& design, const PurchaseOptions& options) {
+  const CampaignOutcome pilot =
+      run_campaign(*design.system, make_fixed_campaign(design, kRunsPerBlock, options));
+  return estimated_cpu_s(*design.system, pilot.summary) / kRunsPerBlock;
+}
+
+std::uint64_t runs_within_effort(double effort_s, double effort_per_run_s, double max_runs) {
+  const double runs = std::min(max_runs, effort_s / std::max(1e-9, effort_per_run_s));
+  return kRunsPerBlock * static_cast<std::uint64_t>(std::max(4.0, std::ceil(runs / kRunsPerBlock)));
+}
+
+}  // namespace nines

@@ -1,0 +1,115 @@
+#include "studies/report/chart_renderer.hpp"
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <fmt/format.h>
+
+#include "studies/report/report.hpp"
+
+namespace nines::report {
+
+std::string find_chart_program() {
+  namespace fs = std::filesystem;
+  if (const char* env_path = std::getenv("NINES_FIGURES")) {
+    if (::access(env_path, X_OK) == 0 && fs::is_regular_file(env_path)) return env_path;
+    throw std::runtime_error(
+        fmt::format("NINES_FIGURES is \"{}\", which is no program that can be started", env_path));
+  }
+  std::error_code error;
+  const fs::path executable_dir = fs::read_symlink("/proc/self/exe", error).parent_path();
+  for (const fs::path& candidate :
+       {executable_dir / "nines-figures", executable_dir / "../gui/nines-figures"}) {
+    if (::access(candidate.c_str(), X_OK) == 0) return candidate.string();
+  }
+  const char* path = std::getenv("PATH");
+  std::string folders = path != nullptr ? path : "";
+  for (std::size_t begin = 0; begin <= folders.size();) {
+    const std::size_t end = std::min(folders.find(':', begin), folders.size());
+    const fs::path candidate = fs::path(folders.substr(begin, end - begin)) / "nines-figures";
+    if (::access(candidate.c_str(), X_OK) == 0) return candidate.string();
+    begin = end + 1;
+  }
+  throw std::runtime_error(
+      "the figures of a report are drawn by nines-figures, which comes with the front end and is "
+      "not installed here\nhint: --no-figures writes the report without them; a store of a study "
+      "can be taken to a machine that has it");
+}
+
+ChartRenderer::ChartRenderer(std::vector<std::string> arguments, const std::string& input) {
+  // Pass the input in a file, because a second pipe could deadlock with the output pipe.
+  const std::unique_ptr<FILE, int (*)(FILE*)> file(
+      input.empty() ? std::fopen("/dev/null", "r") : std::tmpfile(), std::fclose);
+  std::array<int, 2> pipe_ends{};
+  if (!file || std::fwrite(input.data(), 1, input.size(), file.get()) != input.size() ||
+      std::fseek(file.get(), 0, SEEK_SET) != 0 || lseek(fileno(file.get()), 0, SEEK_SET) != 0 ||
+      pipe(pipe_ends.data()) != 0) {
+    throw std::runtime_error("nines-figures: no pipe or temporary file for it");
+  }
+  std::vector<char*> argv{program_path_.data()};
+  for (std::string& argument : arguments) argv.push_back(argument.data());
+  argv.push_back(nullptr);
+  posix_spawn_file_actions_t file_actions;
+  posix_spawn_file_actions_init(&file_actions);
+  posix_spawn_file_actions_adddup2(&file_actions, fileno(file.get()), STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&file_actions, pipe_ends[1], STDOUT_FILENO);
+  posix_spawn_file_actions_addclose(&file_actions, pipe_ends[0]);
+  // If the spawn fails, `wait_for_charts` finds no output and reports the error.
+  if (posix_spawn(&child_pid_, argv[0], &file_actions, nullptr, argv.data(), environ) != 0)
+    child_pid_ = -1;
+  posix_spawn_file_actions_destroy(&file_actions);
+  close(pipe_ends[1]);
+  stdout_fd_ = pipe_ends[0];
+}
+
+ChartRenderer::~ChartRenderer() {
+  close(stdout_fd_);
+  if (child_pid_ < 0) return;
+  kill(child_pid_, SIGKILL);
+  waitpid(child_pid_, nullptr, 0);
+}
+
+std::vector<ReportChart> ChartRenderer::wait_for_charts() {
+  std::string output;
+  std::array<char, 65536> buffer{};
+  while (true) {
+    const ssize_t n = read(stdout_fd_, buffer.data(), buffer.size());
+    if (n < 0 && errno == EINTR) continue;
+    if (n <= 0) break;
+    output.append(buffer.data(), static_cast<std::size_t>(n));
+  }
+  int status = 0;
+  if (child_pid_ >= 0) waitpid(std::exchange(child_pid_, -1), &status, 0);
+  Json json;
+  try {
+    json = Json::parse(output);
+  } catch (const std::runtime_error&) {
+    // Invalid JSON leaves `json` empty, which the next check reports.
+  }
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || !json.contains("version") ||
+      !json.contains("figures")) {
+    throw std::runtime_error(
+        fmt::format("{}: has drawn nothing\nhint: --no-figures writes the report without figures",
+                    program_path_));
+  }
+  if (json.at("version").as_string() != version()) {
+    throw std::runtime_error(fmt::format("{}: is of version {}, this is {}", program_path_,
+                                         json.at("version").as_string(), version()));
+  }
+  std::vector<ReportChart> charts;
+  for (const Json& f : json.at("figures").elements()) {
+    charts.push_back({f.at("key").as_string(), f.at("of").as_string(), f.at("title").as_string(),
+                      f.at("light").as_string(), f.at("dark").as_string()});
+  }
+  return charts;
+}
+
+}  // namespace nines::report

@@ -1,0 +1,21 @@
+// Escaping for HTML and SVG, and the SVG elements that all drawings are made of. `attributes` are
+// copied into the tag as they are.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "topologies/layout/table_layout.hpp"
+
+namespace nines::report {
+
+std::string escape_html(std::string_view text);
+
+/// Returns a text element whose baseline starts at `at`. `html` must already be escaped.
+std::string svg_text(Point at, std::string_view html, std::string_view attributes = {});
+std::string svg_rect(const Box& box, std::string_view attributes);
+std::string svg_circle(Point centre, double radius, std::string_view attributes);
+std::string svg_polyline(const Polyline& points, std::string_view attributes);
+std::string svg_path(std::string_view path_data, std::string_view attributes);
+
+}  // namespace nines::report

@@ -1,0 +1,319 @@
+// The report section on assumptions: sensitivity to the inputs, break-even prices of downtime, and
+// risks that the topology does not model.
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "engine/base/lists.hpp"
+#include "models/mechanisms/failure_modes.hpp"
+#include "studies/purchase/accounts.hpp"
+#include "studies/report/purchase/sections.hpp"
+#include "topologies/compiling/loads.hpp"
+#include "topologies/structure/blind_spots.hpp"
+
+namespace nines::report::purchase {
+namespace {
+
+std::string tipping_point_text(const PurchaseFormat& p, const InputAssumption& assumption,
+                               const SensitivityTrial& trial) {
+  const Localiser& i18n = p.i18n;
+  const std::string value = non_breaking(escape_html(trial.value_text));
+  const std::string heading =
+      html_tag("b", capitalise(p.assumption_name(assumption)) + ", " +
+                        non_breaking(escape_html(assumption.input.text)) + ".");
+  if (p.is_single_design()) {
+    return heading + i18n(" At {} the objective is {}.", " 값이 {}이면 목표 {}입니다.", value,
+                          p.trial_outcome(trial));
+  }
+  if (assumption.varies_by_design) {
+    return html_tag("b", capitalise(p.assumption_name(assumption)) + ".") +
+           i18n(
+               " With {} times its value in every design (here {} instead of {}) the choice is: "
+               "{}.",
+               " 모든 안에서 값이 {0}배이면(여기서는 {2} 대신 {1}) 선택이 바뀝니다: {3}.",
+               format_number(trial.multiplier), value,
+               non_breaking(escape_html(assumption.input.text)), p.trial_outcome(trial));
+  }
+  if (!trial.chosen)
+    return heading +
+           i18n(" At {} no design is enough.", " 값이 {}이면 충분한 안이 없습니다.", value);
+  return heading + i18n(" At {} the choice is {}.", " 값이 {}이면 선택이 바뀝니다: {}.", value,
+                        p.trial_outcome(trial));
+}
+
+/// Counts the failure and repair inputs by kind of source: "3 with a source, 4 without a source".
+std::string input_sources_text(const PurchaseFormat& p) {
+  const Localiser& i18n = p.i18n;
+  std::size_t published = 0;
+  std::size_t own_records = 0;
+  std::size_t guessed = 0;
+  std::size_t unsourced = 0;
+  for (const InputAssumption& a : p.purchase.assumptions) {
+    if (a.kind != InputAssumption::Kind::failure) continue;
+    ++(a.input.has_source_tag("own") ? own_records
+       : a.input.has_real_source()   ? published
+       : a.input.is_guess()          ? guessed
+                                     : unsourced);
+  }
+  std::vector<std::string> parts;
+  if (published > 0) parts.push_back(i18n("{} with a source", "출처 있음 {}개", published));
+  if (own_records > 0) parts.push_back(i18n("{} from own records", "자체 기록 {}개", own_records));
+  if (guessed > 0) parts.push_back(i18n("{} guessed", "어림값 {}개", guessed));
+  if (unsourced > 0) parts.push_back(i18n("{} without a source", "출처 없음 {}개", unsourced));
+  if (parts.empty()) return {};
+  const std::size_t total = published + own_records + guessed + unsourced;
+  if (unsourced == total) {
+    return i18n("No figure for failures and repairs has a source.",
+                "고장과 수리 수치에 출처가 하나도 없습니다.");
+  }
+  return i18n("{} for failures and repairs: {}.", "고장과 수리 수치 {2}개: {1}.",
+              format_count(total, "figure"), join(parts, ", "), total);
+}
+
+/// Describes the inputs that do not change the choice, and counts decisive ones not already listed.
+std::string insensitive_inputs_text(const PurchaseFormat& p, std::size_t already_listed) {
+  const Localiser& i18n = p.i18n;
+  std::size_t uncertain = 0;
+  std::size_t tried = 0;
+  std::size_t decisive = 0;
+  std::vector<std::string> undecided;
+  bool has_range = false;
+  bool has_load = false;
+  for (const InputAssumption& a : p.purchase.assumptions) {
+    uncertain += a.is_uncertain() ? 1 : 0;
+    tried += a.is_tested ? 1 : 0;
+    decisive += p.purchase.find_tipping_point(a) != nullptr ? 1 : 0;
+    if (!a.is_tested || p.purchase.find_tipping_point(a) != nullptr) continue;
+    if (!std::ranges::all_of(a.trials, &SensitivityTrial::is_conclusive))
+      undecided.push_back(p.assumption_name(a));
+    has_range = has_range || a.has_range;
+    has_load = has_load || (a.kind == InputAssumption::Kind::load && !a.has_range);
+  }
+  if (p.purchase.plan_runs == 0) return {};
+  std::vector<std::string> sentences;
+  if (decisive > already_listed) {
+    sentences.push_back(i18n("The answer hangs on {} more: see the next page.",
+                             "답을 바꾸는 수치가 {}개 더 있습니다(다음 쪽).",
+                             p.spell_number(decisive - already_listed)));
+  }
+  if (tried > decisive) {
+    const std::string subject =
+        tried < uncertain
+            ? (decisive > 0 ? i18n("other one that was tried", "그 밖에 시험한 수치는")
+                            : i18n("one that was tried", "시험한 수치는"))
+        : decisive > 0 ? i18n("other one", "그 밖의 수치는")
+                       : i18n("one", "어느 하나를");
+    sentences.push_back(i18n(
+        "With any {} halved or doubled{}{}, the {} is the same{}.",
+        "{0} 절반이나 두 배로{1} 바꾸어도{2} {3} {4}.", subject,
+        has_range ? i18n(" or at an end of its range", "(범위가 있으면 그 끝으로)") : "",
+        has_load ? i18n(", or a quarter more load", ", 부하가 25% 늘어도") : "",
+        p.is_single_design() ? i18n("verdict", "판정은") : i18n("choice", "선택은"),
+        undecided.empty() ? i18n("", "같습니다") : i18n(" or undecided", "같거나 미정입니다")));
+  }
+  if (!undecided.empty()) {
+    sentences.push_back(i18n("Undecided: {}.", "미정: {}.", i18n.join_names(undecided, 2)));
+  }
+  if (tried == 0 && uncertain > 0) {
+    sentences.push_back(i18n("No other values were tried.", "다른 값은 시험하지 않았습니다."));
+  } else if (tried < uncertain) {
+    sentences.push_back(i18n("{} of {} doubts were tried.",
+                             "불확실한 수치 {1}개 중 {0}개를 시험했습니다.", tried, uncertain));
+  }
+  return join(sentences, " ");
+}
+
+std::string service_hours_price_text(const PurchaseFormat& p, double price) {
+  const Settings& objectives = p.best()->compiled->topology->objectives.settings;
+  std::string hours;
+  if (objectives.has("service_hours")) {
+    const Settings& service_hours = objectives.map("service_hours");
+    hours = fmt::format(" ({} {})", escape_html(service_hours.text("days")),
+                        escape_html(service_hours.text("hours")));
+  }
+  return p.i18n(
+      "An hour down costs {} in the service hours{}, and nothing outside them. Down in them: {} a "
+      "year.",
+      "중단 한 시간의 손실은 서비스 시간{1}에는 {0}이고, 그 밖에는 없습니다. 서비스 시간 중 중단은 "
+      "연간 {2}입니다.",
+      p.exact_money(price), hours,
+      p.duration(priced_downtime_s(reported_service(p.purchase, p.best()->assessment.estimates))));
+}
+
+std::string downtime_price_text(const PurchaseFormat& p) {
+  const Localiser& i18n = p.i18n;
+  const double price = p.purchase.downtime_cost_per_h.value_or(0.0);
+  if (!(price > 0)) return {};
+  std::string text = p.purchase.prices_service_hours_only
+                         ? service_hours_price_text(p, price)
+                         : i18n("An hour down costs {}, day and night.",
+                                "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.exact_money(price));
+  if (!p.purchase.prices_service_hours_only && p.has_service_hours()) {
+    text += i18n(" Hours outside the service hours cost as much.",
+                 " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
+  }
+  if (!p.is_decided()) return text;
+  for (const CandidateDesign* const rival : {p.design_at(p.purchase.winner_at_lower_price),
+                                             p.design_at(p.purchase.winner_at_higher_price)}) {
+    if (rival == nullptr || !rival->break_even_price || std::isinf(rival->break_even_price->high))
+      continue;
+    const Estimate& break_even = *rival->break_even_price;
+    if (has_wide_interval(break_even)) {
+      text += i18n(" Somewhere between {} and {}, {} becomes the cheapest.",
+                   " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.", p.money(break_even.low),
+                   p.money(break_even.high), p.relative_name(*rival));
+    } else if (rival->extra_priced_downtime_s.value > 0) {
+      text += i18n(" Below {} on average, {} is the cheapest.",
+                   " 평균 손실이 {} 미만이면 가장 싼 안: {}.", p.money(break_even),
+                   p.relative_name(*rival));
+    } else {
+      text += i18n(" Above {}, {} is the cheapest.", " 손실이 {}보다 크면 가장 싼 안: {}.",
+                   p.money(break_even), p.relative_name(*rival));
+    }
+  }
+  return text;
+}
+
+/// Returns the distinct pairs of purchase price and running cost among the design's components.
+std::set<std::pair<double, double>> price_list(const CandidateDesign& design) {
+  std::set<std::pair<double, double>> prices;
+  for (const TopologyComponent& component : design.compiled->topology->components) {
+    if (!component.settings->has("cost")) continue;
+    const Settings& cost = component.settings->map("cost");
+    prices.emplace(cost.number_or("buy", 0.0), cost.number_or("run", 0.0));
+  }
+  return prices;
+}
+
+/// Says how far the chosen design's prices may rise, if it shares none of them with the runner-up.
+std::string price_headroom_text(const PurchaseFormat& p) {
+  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up);
+  if (!p.is_decided() || runner_up == nullptr) return {};
+  const auto best_prices = price_list(*p.best());
+  const auto is_shared = [&](const auto& prices) { return best_prices.contains(prices); };
+  const double headroom = runner_up->extra_cost.low / p.best()->costs.spending();
+  if (best_prices.empty() || std::ranges::any_of(price_list(*runner_up), is_shared) ||
+      !(headroom >= 0.01 && headroom <= 1)) {
+    return {};
+  }
+  return p.i18n("With its own prices up to {} higher, the choice still costs less than {}.",
+                "이 안의 가격이 {}까지 올라도 다음으로 싼 안({})보다 쌉니다.",
+                non_breaking(p.i18n.rounded_percent(std::floor(100 * headroom) / 100)),
+                p.relative_name(*runner_up));
+}
+
+std::string horizon_caveat(const PurchaseFormat& p) {
+  const PurchaseAnalysis& purchase = p.purchase;
+  const CandidateDesign& best = *p.best();
+  if ((purchase.years_differ || purchase.horizon_s < kYear_s - 1.0) &&
+      purchase.horizon_s < purchase.lifetime_s && !purchase.currency.empty()) {
+    return html_tag("span",
+                    p.i18n("Only the first {} of {} were simulated; later years may be worse.",
+                           "{1} 가운데 처음 {0}만 시뮬레이션했습니다. 그 뒤는 더 나쁠 수 있습니다.",
+                           p.exact_duration(purchase.horizon_s), p.lifetime_text()),
+                    "miss");
+  }
+  const auto buys_later = [](const CandidateDesign& d) {
+    return d.has_estimates() && !d.compiled->system->costs.purchases.empty();
+  };
+  const bool buys_all_upfront =
+      best.costs.capital > 0 && std::ranges::none_of(purchase.designs, buys_later);
+  if (!p.is_decided() || !buys_all_upfront || !has_load_growth(*best.compiled->topology)) return {};
+  if (!purchase.first_year_choice.empty()) {
+    return p.i18n(
+        "The load grows, and all is bought on the first day for {}. For the first year alone {} "
+        "would do; buying in stages was not compared.",
+        "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 {}(으)로 충분합니다. "
+        "나누어 사는 안은 비교하지 않았습니다.",
+        p.lifetime_text(),
+        p.design_name(
+            CandidateDesign{.assessment = {}, .factor_settings = purchase.first_year_choice}));
+  }
+  return p.i18n("All parts of this design are paid on the first day, though the load comes later.",
+                "부하는 나중에 늘지만, 이 안은 모든 부분을 첫날에 삽니다.");
+}
+
+}  // namespace
+
+std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFormat& p) {
+  const Localiser& i18n = p.i18n;
+  const Topology& topology = *p.best()->compiled->topology;
+  const ModelledEvents events = find_modelled_events(topology);
+  const BlindSpots blind_spots = find_blind_spots(topology);
+  std::vector<std::pair<std::string, std::string>> omissions;
+  std::vector<std::string> never_fail;
+  for (const std::string& name : blind_spots.never_failing_components)
+    never_fail.push_back(escape_html(without_domain_prefix(name)));
+  if (!never_fail.empty()) {
+    const std::string names = i18n.join_names(never_fail);
+    omissions.emplace_back(i18n("failures of {}", "{} 고장", names),
+                           i18n("These parts are taken never to fail: {}.",
+                                "다음은 고장 나지 않는다고 봅니다: {}.", names));
+  }
+  std::vector<std::string> no_random_failures;
+  for (const TopologyComponent& component : topology.components) {
+    const auto never_occurs = [](const TableEntry& mode) {
+      return std::isinf(time_to_failure_of(mode.settings)->mean());
+    };
+    const std::vector<TableEntry>& modes = component.failure_modes();
+    const bool is_excluded = events.has_scripted_faults || events.has_human_error ||
+                             contains(blind_spots.never_failing_components, component.name);
+    if (!is_excluded && !modes.empty() && std::ranges::all_of(modes, never_occurs))
+      no_random_failures.push_back(escape_html(component.short_name()));
+  }
+  if (!no_random_failures.empty()) {
+    const std::string names = i18n.join_names(no_random_failures);
+    omissions.emplace_back(i18n("failures of {} while running", "{} 가동 중 고장", names),
+                           i18n("These parts never fail by themselves: {}.",
+                                "다음은 저절로 고장 나지 않습니다: {}.", names));
+  }
+  if (blind_spots.has_no_common_cause || !blind_spots.independent_groups.empty()) {
+    omissions.emplace_back(
+        i18n("one cause that stops several parts", "여러 부분을 함께 멈추는 원인"),
+        i18n("Parts that stand in for each other fail independently. Weather, power, a "
+             "network or a release may stop several at once.",
+             "서로 대신하는 부분은 따로 고장 난다고 봅니다. 날씨, 전기, 네트워크, 배포는 여러 "
+             "부분을 한꺼번에 멈출 수 있습니다."));
+  }
+  if (!events.has_maintenance && !events.has_bad_releases) {
+    omissions.emplace_back(
+        i18n("maintenance", "정비"),
+        i18n("No part is ever taken out of service.", "정비하려고 멈추는 부분이 없습니다."));
+  }
+  if (!events.has_human_error) {
+    omissions.emplace_back(
+        i18n("mistakes", "사람의 실수"),
+        i18n("Nobody makes a mistake at work.", "작업 중에 실수하는 사람이 없습니다."));
+  }
+  return omissions;
+}
+
+ReportSection assumptions_section(const PurchaseFormat& p) {
+  constexpr std::size_t kMaxTippingPoints = 2;
+  ReportSection section{p.i18n("What this rests on", "근거")};
+  std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
+  for (const InputAssumption& a : p.purchase.assumptions) {
+    if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
+      tipping_points.emplace_back(&a, trial);
+  }
+  std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
+    return std::fabs(std::log(tipping_point.second->multiplier));
+  });
+  for (const auto& [assumption, trial] : first_n(tipping_points, kMaxTippingPoints)) {
+    section.paragraphs.push_back(tipping_point_text(p, *assumption, *trial));
+  }
+  std::vector<std::string> input_notes{input_sources_text(p),
+                                       insensitive_inputs_text(p, section.paragraphs.size())};
+  std::erase(input_notes, "");
+  append(section.paragraphs, std::vector{join(input_notes, " "), downtime_price_text(p),
+                                         price_headroom_text(p), horizon_caveat(p)});
+  if (const auto omissions = list_omissions(p); !omissions.empty()) {
+    section.paragraphs.push_back(
+        p.i18n("Left out: {}.", "넣지 않은 것: {}.",
+               join(omissions, ", ", [](const auto& omission) { return omission.first; })));
+  }
+  std::erase(section.paragraphs, "");
+  return section;
+}
+
+}  // namespace nines::report::purchase

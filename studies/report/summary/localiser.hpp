@@ -1,0 +1,43 @@
+// Localisation of reports. Each phrase is written where it is used, in English and in Korean.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+namespace nines::report {
+
+enum class Language : unsigned char { english, korean };
+
+class Localiser {
+ public:
+  explicit Localiser(Language language) : is_korean_(language == Language::korean) {}
+
+  /// Formats `args` with the pattern of the selected language. In a Korean pattern, never put a
+  /// particle after a name, because its form depends on how the name is pronounced.
+  template <class... Args>
+  std::string operator()(const char* english, const char* korean, const Args&... args) const {
+    return fmt::vformat(is_korean_ ? korean : english, fmt::make_format_args(args...));
+  }
+
+  /// Formats a duration with up to two units: "1 h 45 min", "1시간 45분".
+  std::string duration(double seconds) const;
+  /// Formats an imprecise duration to two significant digits: "19 h", "9.7 h".
+  std::string rough_duration(double seconds) const;
+  /// Formats a whole percentage: "35 %". Uses "<1 %" and ">99 %" rather than rounding to 0 or 100.
+  std::string rounded_percent(double share) const;
+  /// Formats a percentage with all its digits, as for an objective: "99.99 %".
+  std::string exact_percent(double share) const;
+  /// Joins names as "a, b and c" or, with over `max_names` + 1 of them, as "a, b, c and 4 more".
+  std::string join_names(const std::vector<std::string>& names, std::size_t max_names = 3) const;
+
+ private:
+  std::string translate_units(const std::string& english) const;
+  bool is_korean_;
+};
+
+/// Formats a value to two significant digits, with thousands separators.
+std::string format_rough(double value);
+
+}  // namespace nines::report

@@ -1,0 +1,80 @@
+#include "studies/report/summary/similar_components.hpp"
+
+#include <cctype>
+
+#include "studies/report/text.hpp"
+
+namespace nines::report {
+namespace {
+
+/// Replaces each number in a name with "*": "rack-2-host-14" becomes "rack-*-host-*".
+std::string name_pattern(const std::string& name) {
+  std::string pattern;
+  for (const char c : name) {
+    const bool is_digit = std::isdigit(static_cast<unsigned char>(c)) != 0;
+    if (!is_digit || !pattern.ends_with('*')) pattern += is_digit ? '*' : c;
+  }
+  return pattern;
+}
+
+}  // namespace
+
+SimilarComponents::SimilarComponents(const Topology& topology, const Localiser& i18n)
+    : i18n_(i18n) {
+  for (const TopologyGroup& group : topology.groups) {
+    const std::vector<EntityRef>& members = group.all_members();
+    for (std::size_t m = 0; members.size() > 1 && m < members.size(); ++m) {
+      if (!members[m].is_group)
+        family_by_name_.try_emplace(topology.name_of(members[m]),
+                                    Family{group.declared_name(), true});
+    }
+  }
+  for (const TopologyComponent& component : topology.components)
+    family_by_name_.try_emplace(component.name, Family{name_pattern(component.short_name())});
+  for (const auto& [name, family] : family_by_name_) ++family_sizes_[family];
+}
+
+std::string SimilarComponents::family_label(const std::string& name) const {
+  const auto match = family_by_name_.find(name);
+  if (match == family_by_name_.end() || family_sizes_.at(match->second) < 2)
+    return without_domain_prefix(name);
+  const Family& family = match->second;
+  return family.is_group ? i18n_("{} members", "{} 구성원", family.name) : family.name;
+}
+
+std::string SimilarComponents::describe_subset(const Family& family, std::size_t count,
+                                               const std::string& example) const {
+  const std::size_t size = family_sizes_.at(family);
+  if (size < 2) return without_domain_prefix(example);
+  const std::string whole_family = family.is_group
+                                       ? i18n_("{0} in {1}", "{1} 구성원 {0}개", size, family.name)
+                                       : i18n_("{0} {1}", "{1} {0}개", size, family.name);
+  return count == size ? i18n_("all {}", "{} 모두", whole_family)
+         : count == 1  ? i18n_("any one of the {}", "{} 중 하나", whole_family)
+                       : i18n_("any {0} of the {1}", "{1} 중 {0}개", count, whole_family);
+}
+
+std::string SimilarComponents::describe_similar_sets(const std::vector<std::string>& names) const {
+  std::map<Family, std::pair<std::size_t, std::string>> counts;  // count and one example name
+  bool any_has_similar = false;
+  for (const std::string& name : names) {
+    const std::string component = name.substr(0, name.find(": "));
+    const auto match = family_by_name_.find(component);
+    if (match == family_by_name_.end()) return {};
+    counts[match->second] = {counts[match->second].first + 1, component};
+    any_has_similar = any_has_similar || family_sizes_.at(match->second) > 1;
+  }
+  if (!any_has_similar) return {};
+  std::vector<std::string> phrases;
+  for (const auto& [family, count_and_example] : counts)
+    phrases.push_back(describe_subset(family, count_and_example.first, count_and_example.second));
+  if (names.size() > 1)
+    return i18n_("{} down together", "{} 동시 고장", i18n_.join_names(phrases, phrases.size()));
+  const std::size_t colon = names.front().find(": ");
+  if (colon == std::string::npos) return i18n_("failure of {}", "{}의 고장", phrases.front());
+  return names.front().ends_with(": start")
+             ? i18n_("start of {}", "{}의 시작", phrases.front())
+             : i18n_("planned work on {}", "{}의 계획된 작업", phrases.front());
+}
+
+}  // namespace nines::report

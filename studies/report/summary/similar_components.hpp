@@ -1,0 +1,36 @@
+// Finds families of similar components: the members of a group, or names like host-1 and host-2.
+#pragma once
+
+#include <map>
+
+#include "studies/report/summary/localiser.hpp"
+#include "topologies/document/topology.hpp"
+
+namespace nines::report {
+
+class SimilarComponents {
+ public:
+  SimilarComponents(const Topology& topology, const Localiser& i18n);
+
+  bool is_component(const std::string& name) const { return family_by_name_.contains(name); }
+  /// Returns "web members" or "host-*", or the component's own name if no other is similar.
+  std::string family_label(const std::string& name) const;
+  /// Describes all cut sets like `names`: "any 2 of the 4 host-* down together". Returns "" if a
+  /// name is not a component, or if none of the components has a similar one.
+  std::string describe_similar_sets(const std::vector<std::string>& names) const;
+
+ private:
+  struct Family {
+    std::string name;  ///< the group's name, or a pattern such as "host-*"
+    bool is_group = false;
+    auto operator<=>(const Family&) const = default;
+  };
+  std::string describe_subset(const Family& family, std::size_t count,
+                              const std::string& example) const;
+
+  const Localiser& i18n_;
+  std::map<std::string, Family> family_by_name_;
+  std::map<Family, std::size_t> family_sizes_;
+};
+
+}  // namespace nines::report

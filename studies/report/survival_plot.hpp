@@ -1,0 +1,22 @@
+// Survival plot: Kaplan-Meier estimates as steps, with the fitted distributions as smooth curves.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/random/distribution.hpp"
+
+namespace nines::report {
+
+struct FittedCurve {
+  std::string name;
+  /// Kaplan-Meier: (seconds, probability).
+  std::vector<std::pair<double, double>> observed_survival;
+  DistributionPtr distribution;
+};
+
+/// Returns an SVG document that plots survival probability against time.
+std::string render_survival_plot(const std::vector<FittedCurve>& curves);
+
+}  // namespace nines::report

@@ -1,0 +1,34 @@
+// Resumes a store without mixing the results of two simulator versions. Designs that this build
+// does not reproduce are archived and start again.
+#pragma once
+
+#include "studies/study/replay.hpp"
+
+namespace nines {
+
+/// Loads the study that a store or an archive contains. Throws `StoreError` if the store belongs to
+/// a plan or is damaged, or if the study does not load.
+LoadedStudy load_stored_study(const Store& store);
+
+/// Returns whether nothing is left to simulate, by the rules of the release that wrote the store.
+/// `designs` are those of the store's own study.
+bool is_store_finished(Store& store, DesignCache& designs);
+
+/// Returns the texts of a stored study with the stopping rules and the sampling of this release, so
+/// that it ends as a new study would.
+StudyTexts with_current_rules(StudyTexts texts);
+
+/// True if this build wrote or replayed the design, and the topology's `input_hash` is unchanged.
+bool is_from_this_build(const Store& store, const StoredDesign& design, const LoadedStudy& study);
+
+/// Moves the results of `designs` to a new archive and returns it; nullopt if `designs` is empty.
+std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32_t>& designs);
+
+/// Prepares a store for more blocks of `study`, which must have the store's designs. Replays each
+/// design that has blocks, unless this build finished it. Returns the archive of the designs that
+/// were not reproduced, or nullopt if all were. Throws `ReplayInterrupted` before any change.
+std::optional<Store> restart_unreproducible_designs(Store& store, const LoadedStudy& study,
+                                                    DesignCache& designs,
+                                                    const ReplayOptions& options);
+
+}  // namespace nines

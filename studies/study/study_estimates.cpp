@@ -1,0 +1,156 @@
+#include "studies/study/study_estimates.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
+#include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/undersampled.hpp"
+#include "studies/run/run_campaign.hpp"
+#include "studies/version/version.hpp"
+
+namespace nines {
+
+namespace {
+
+Estimates without_warnings(Estimates estimates) {
+  for (ServiceEstimates& service : estimates.services) {
+    service.warnings.clear();
+    service.all_causes_checked = true;
+    service.effective_runs = kNever;
+    service.unlisted_downtime_share = {0.0, 0.0, 0.0};
+  }
+  for (GroupEstimates& group : estimates.groups) {
+    if (group.losses) group.losses->warnings.clear();
+  }
+  return estimates;
+}
+
+}  // namespace
+
+StudyEstimates estimate_study(
+    DesignCache& designs, const Store& store,
+    const std::function<void(const EstimatedDesign&, const DesignResult&)>& on_design) {
+  if (const StoreShard shard = store.shard(); shard.count > 1) {
+    throw StoreError(fmt::format(
+        "{}: has part {} of {} of its study\nhint: nines study merge all.db {} … puts the parts "
+        "together",
+        store.path(), shard.number, shard.count, shell_quote_path(store.path())));
+  }
+  // Checking for rare causes takes a few tenths of a second per design, at every export.
+  constexpr std::size_t kMaxCheckedDesigns = 16;
+  const bool keeps_warnings = store.texts().warnings_widen_differences;
+  StudyEstimates study_estimates;
+  std::unique_ptr<DesignResult> reference;
+  Estimates reference_estimates;
+  for (const StoredDesign& stored : store.designs()) {
+    const std::size_t d = stored.index;
+    EstimatedDesign& design = study_estimates.designs.emplace_back();
+    design.index = d;
+    if (stored.releases != version_with_commit()) design.other_releases = stored.releases;
+    std::unique_ptr<DesignResult> result;
+    try {
+      result = std::make_unique<DesignResult>(designs.get(d));
+    } catch (const InvalidDesign& error) {
+      design.invalid_reason = error.reason();
+      design.is_complete = true;
+      continue;
+    }
+    result->add_stored_blocks(store, static_cast<std::uint32_t>(d));
+    design.runs = result->summary().runs;
+    design.is_complete = result->is_done();
+    design.stop_reason = result->stop_reason();
+    study_estimates.is_complete = study_estimates.is_complete && design.is_complete;
+    if (design.runs > 0) {
+      const CompiledDesign& compiled = result->compiled();
+      design.estimates = result->estimates();
+      if (keeps_warnings && design.is_complete && designs.size() <= kMaxCheckedDesigns) {
+        warn_of_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
+                            result->outcome(), design.estimates);
+      } else {
+        warn_from_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
+                           result->summary(), design.estimates);
+      }
+    }
+    const Estimates compared =
+        keeps_warnings ? design.estimates : without_warnings(design.estimates);
+    if (reference && design.runs > 0 && reference->merged_blocks() > 0) {
+      design.differences = compute_differences(
+          {*reference->compiled().system, reference_estimates, reference->series()},
+          {*result->compiled().system, compared, result->series()},
+          designs.study().campaign.confidence);
+    }
+    if (on_design) on_design(design, *result);
+    if (!reference) {
+      reference = std::move(result);
+      reference_estimates = compared;
+    }
+  }
+  unify_rate_basis(study_estimates.designs);
+  return study_estimates;
+}
+
+std::size_t StudyEstimates::reference_design() const {
+  const auto first = std::ranges::find_if(
+      designs, [](const EstimatedDesign& d) { return d.invalid_reason.empty(); });
+  return first == designs.end() ? 0 : first->index;
+}
+
+std::string StudyEstimates::format_other_releases() const {
+  std::vector<std::string> names;
+  for (const EstimatedDesign& design : designs) {
+    const std::string& name = design.other_releases;
+    if (!name.empty() && !contains(names, name)) names.push_back(name);
+  }
+  return fmt::format("{}", fmt::join(names, "; "));
+}
+
+bool reports_measure(const Study& study, const std::string& measure) {
+  const auto matches = [&](const std::string& selected) {
+    return measure == selected || measure == selected + "_p50" || measure == selected + "_p95" ||
+           measure == selected + "_p99" || measure.starts_with(selected + ":");
+  };
+  return study.measures.empty() || matches(kSamplingWarningKey) ||
+         std::ranges::any_of(study.measures, [&](const std::string& selected) {
+           return matches(selected) || matches(per_run_key(selected).value_or(selected));
+         });
+}
+
+std::vector<std::optional<std::string>> level_labels(const Study& study, std::size_t design) {
+  std::vector<std::optional<std::string>> labels;
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const auto& level = study.designs[design].levels[f];
+    labels.push_back(level ? std::optional(study.factors[f].levels[*level].label) : std::nullopt);
+  }
+  return labels;
+}
+
+std::vector<TornadoBar> make_tornado_bars(const Study& study, const StudyEstimates& estimates,
+                                          ComparedMeasure measure, const std::string& service) {
+  std::vector<TornadoBar> bars;
+  if (!estimates.designs.front().invalid_reason.empty()) return bars;
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const TornadoBar::BarEnd no_change{"as it is", {0.0, 0.0, 0.0}};
+    TornadoBar bar{study.factors[f].name, no_change, no_change};
+    for (const EstimatedDesign& design : estimates.designs) {
+      const auto& level = study.designs[design.index].levels[f];
+      if (!level) continue;
+      for (const DesignDifference& d : design.differences) {
+        if (d.measure != measure || (d.service != service && !d.service.empty())) continue;
+        const TornadoBar::BarEnd end{study.factors[f].levels[*level].label, d.difference};
+        if (d.difference.value < bar.low.difference.value) bar.low = end;
+        if (d.difference.value > bar.high.difference.value) bar.high = end;
+      }
+    }
+    bars.push_back(std::move(bar));
+  }
+  std::ranges::stable_sort(bars, [](const TornadoBar& a, const TornadoBar& b) {
+    return a.high.difference.value - a.low.difference.value >
+           b.high.difference.value - b.low.difference.value;
+  });
+  return bars;
+}
+
+}  // namespace nines

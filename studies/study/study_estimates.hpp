@@ -1,0 +1,59 @@
+// Computes the estimates of every design of a study from the blocks in its store.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "studies/study/results.hpp"
+#include "studies/study/study_scheduler.hpp"
+
+namespace nines {
+
+struct EstimatedDesign {
+  std::size_t index = 0;  ///< zero-based index in the study
+  std::uint64_t runs = 0;
+  std::string invalid_reason;  ///< empty if the design is valid
+  std::string other_releases;  ///< the releases that simulated the design; empty if only this one
+  bool is_complete = false;
+  StopReason stop_reason = StopReason::interrupt;
+  Estimates estimates;
+  /// Paired differences from the reference design. Empty for that design, and if there are no runs.
+  std::vector<DesignDifference> differences;
+};
+
+struct StudyEstimates {
+  std::vector<EstimatedDesign> designs;  ///< all designs of the study or archive, in order
+  bool is_complete = true;
+  /// Returns the index of the first valid design, against which `differences` are taken.
+  std::size_t reference_design() const;
+  /// Returns the distinct values of `other_releases`, separated by semicolons.
+  std::string format_other_releases() const;
+};
+
+/// Merges the blocks of each design in a store. Calls `on_design` while that design's
+/// `DesignResult` still exists. Throws `StoreError` if the store holds only one shard.
+StudyEstimates estimate_study(
+    DesignCache& designs, const Store& store,
+    const std::function<void(const EstimatedDesign&, const DesignResult&)>& on_design = {});
+
+/// True if the study's `measures` select `measure`. Selecting a measure includes its quantiles.
+bool reports_measure(const Study& study, const std::string& measure);
+
+/// Returns the label of each factor's level in a design; nullopt where the base value is kept.
+std::vector<std::optional<std::string>> level_labels(const Study& study, std::size_t design);
+
+/// One bar of a tornado chart: the extreme effects of one factor in a one-at-a-time study.
+struct TornadoBar {
+  std::string factor;
+  struct BarEnd {
+    std::string level_label;
+    Estimate difference;
+  };
+  BarEnd low, high;  ///< the smallest and largest difference from the base design, including 0
+};
+/// Returns one bar per factor, widest first, or none if the base design is invalid.
+std::vector<TornadoBar> make_tornado_bars(const Study& study, const StudyEstimates& estimates,
+                                          ComparedMeasure measure, const std::string& service);
+
+}  // namespace nines

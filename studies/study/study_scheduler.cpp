@@ -1,0 +1,170 @@
+#include "studies/study/study_scheduler.hpp"
+
+#include <algorithm>
+
+#include "engine/base/check.hpp"
+
+namespace nines {
+namespace {
+
+constexpr std::uint32_t kBlocksPerStripe = 16;  // consecutive blocks that go to the same shard
+
+}  // namespace
+
+StudyScheduler::StudyScheduler(
+    DesignCache& designs, Store* store, const StoreShard& shard,
+    std::function<void(const StudyProgress&)> on_progress,
+    std::function<void(std::size_t, std::unique_ptr<DesignResult>)> on_design_done)
+    : designs_(designs), store_(store), shard_(shard), on_design_done_(std::move(on_design_done)) {
+  const Campaign& campaign = designs_.study().campaign;
+  states_.resize(designs_.size());
+  max_blocks_per_design_ =
+      static_cast<std::uint32_t>((campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock);
+  // If the number of runs depends on their results, one shard must simulate the whole design.
+  is_sharded_by_block_ =
+      shard_.count > 1 && !campaign.precision && !samples_rare_events(campaign.sampling);
+  std::uint64_t total_blocks = 0;
+  for (std::uint32_t d = 0; d < states_.size(); ++d) {
+    for (std::uint32_t b = 0; is_sharded_by_block_ && b < max_blocks_per_design_; ++b) {
+      states_[d].blocks_left += is_in_shard(d, b) ? 1 : 0;
+    }
+    if (is_sharded_by_block_) total_blocks += states_[d].blocks_left;
+    states_[d].is_done = is_sharded_by_block_ ? states_[d].blocks_left == 0 : !is_in_shard(d, 0);
+    progress_.designs += states_[d].is_done ? 0 : 1;
+  }
+  if (!is_sharded_by_block_)
+    total_blocks = std::uint64_t{max_blocks_per_design_} * progress_.designs;
+  if (!campaign.precision) progress_.max_blocks = total_blocks;
+  // Count the stored results now, so that a status query needs no simulation.
+  for (const StoredDesign& stored :
+       store_ != nullptr ? store_->designs() : std::vector<StoredDesign>()) {
+    if (stored.index >= states_.size() || states_[stored.index].is_done) continue;
+    if (stored.stop_reason) {
+      count_finished_design(stored.index);
+    } else if (!stored.releases.empty()) {
+      start_design(stored.index);
+    }
+  }
+  // Set the callback last: the time estimate starts from the first report, with all stored blocks.
+  on_progress_ = std::move(on_progress);
+  if (on_progress_ && progress_.blocks_done > 0) on_progress_(progress_);
+}
+
+/// Assigns stripes of blocks round-robin if the number of runs is fixed, so that many shards can
+/// share few designs. Otherwise assigns whole designs.
+bool StudyScheduler::is_in_shard(std::uint32_t design, std::uint32_t block) const {
+  const std::uint32_t stripe = is_sharded_by_block_ ? design + block / kBlocksPerStripe : design;
+  return stripe % shard_.count == shard_.number - 1;
+}
+
+void StudyScheduler::start_design(std::uint32_t d) {
+  DesignProgress& design = states_[d];
+  design.is_started = true;
+  try {
+    auto compiled = designs_.get(d);
+    if (!is_sharded_by_block_) design.result = std::make_unique<DesignResult>(std::move(compiled));
+  } catch (const InvalidDesign&) {
+    skip_invalid_design(d);
+    return;
+  }
+  if (store_ == nullptr) return;
+  if (design.result) design.result->add_stored_blocks(*store_, d);
+  store_->for_each_block(d, [&](const StoredBlock& block) {
+    if (block.index >= max_blocks_per_design_) return;
+    design.is_stored.resize(std::max<std::size_t>(design.is_stored.size(), block.index + 1));
+    design.is_stored[block.index] = true;
+    ++progress_.blocks_done;
+    progress_.runs_done += block.runs;
+    if (is_sharded_by_block_) design.blocks_left -= is_in_shard(d, block.index) ? 1 : 0;
+  });
+  if (design.result ? design.result->is_done() : design.blocks_left == 0) finish_design(d);
+}
+
+/// Counts a design that the store marks as finished, even if this release would simulate more.
+void StudyScheduler::count_finished_design(std::uint32_t d) {
+  const std::vector<BlockInfo> blocks = store_->list_blocks(d);
+  if (blocks.empty()) return skip_invalid_design(d);
+  for (const BlockInfo& block : blocks) {
+    if (block.index >= max_blocks_per_design_) continue;
+    ++progress_.blocks_done;
+    progress_.runs_done += block.runs;
+  }
+  finish_design(d);
+}
+
+/// Finishes an invalid design with no runs. The other designs continue.
+void StudyScheduler::skip_invalid_design(std::uint32_t d) {
+  if (progress_.max_blocks) {
+    *progress_.max_blocks -= is_sharded_by_block_ ? states_[d].blocks_left : max_blocks_per_design_;
+  }
+  if (store_ != nullptr && store_->is_writable()) store_->finish_design(d, "does not work", {});
+  finish_design(d);
+}
+
+void StudyScheduler::finish_design(std::uint32_t d) {
+  DesignProgress& design = states_[d];
+  design.is_done = true;
+  ++progress_.designs_done;
+  if (design.result && store_ != nullptr && store_->is_writable()) {
+    const char* reason =
+        design.result->stop_reason() == StopReason::precision ? "precision" : "runs";
+    store_->finish_design(d, reason, flatten_estimates(design.result->estimates()));
+  }
+  if (design.result && on_design_done_) on_design_done_(d, std::move(design.result));
+  design.result.reset();
+  design.is_stored.clear();
+  while (first_unfinished_ < states_.size() && states_[first_unfinished_].is_done)
+    ++first_unfinished_;
+  if (on_progress_) on_progress_(progress_);
+}
+
+std::optional<Assignment> StudyScheduler::next_assignment(std::uint32_t max_blocks) {
+  for (std::uint32_t d = static_cast<std::uint32_t>(first_unfinished_); d < states_.size(); ++d) {
+    DesignProgress& design = states_[d];
+    if (!design.is_started && !design.is_done) start_design(d);
+    if (design.is_done) continue;
+    if (design.result) {
+      if (const auto assignment = design.result->next_assignment(d, max_blocks)) return assignment;
+      continue;
+    }
+    const std::uint32_t limit = max_blocks_per_design_;
+    const auto is_needed = [&](std::uint32_t block) {
+      const bool is_stored = block < design.is_stored.size() && design.is_stored[block];
+      return !is_stored && is_in_shard(d, block);
+    };
+    while (design.next_block < limit && !is_needed(design.next_block)) ++design.next_block;
+    if (design.next_block >= limit) continue;
+    Assignment assignment{d, design.next_block, 0};
+    while (design.next_block < limit && assignment.block_count < max_blocks &&
+           is_needed(design.next_block)) {
+      ++design.next_block;
+      ++assignment.block_count;
+    }
+    return assignment;
+  }
+  return std::nullopt;
+}
+
+void StudyScheduler::add_blocks(std::vector<StoredBlock> blocks) {
+  if (blocks.empty()) return;
+  if (store_ != nullptr) store_->add_blocks(blocks);
+  const std::uint32_t d = blocks.front().design;
+  DesignProgress& design = states_[d];
+  CHECK(design.is_started && !design.is_done, "block of design {}", d);
+  for (const StoredBlock& block : blocks) {
+    progress_.blocks_done += block.index < kFirstBranchBlock ? 1 : 0;
+    progress_.runs_done += block.runs;
+    if (design.result) {
+      design.result->add_block(block);
+    } else {
+      --design.blocks_left;
+    }
+  }
+  if (design.result ? design.result->is_done() : design.blocks_left == 0) {
+    finish_design(d);
+  } else if (on_progress_) {
+    on_progress_(progress_);
+  }
+}
+
+}  // namespace nines

@@ -1,0 +1,488 @@
+// Tests simulation, playback and design comparison in the GUI.
+#include <cstdio>
+#include <map>
+#include <utility>
+
+#include <QCategoryAxis>
+#include <QComboBox>
+#include <QElapsedTimer>
+#include <QMenu>
+#include <QProcess>
+#include <QScrollBar>
+#include <QSpinBox>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "tests/bench/rack_network.hpp"
+#include "tests/gui/window.hpp"
+#include "tests/paths.hpp"
+
+namespace nines::gui::test::run_test {
+namespace {
+
+using SimulationRun = MainWindowTest;
+using InteractivePlayback = MainWindowTest;
+
+QPushButton* button(QWidget& parent, const char* name) {
+  return parent.findChild<QPushButton*>(name);
+}
+
+// Sanitizer builds are much slower, so they get less work and longer time limits.
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr bool kSanitizerBuild = true;
+#else
+constexpr bool kSanitizerBuild = false;
+#endif
+
+/// Measures the longest time between two iterations of the Qt event loop.
+class EventLoopStallMeter final : public QObject {
+ public:
+  EventLoopStallMeter() {
+    last_.start();
+    startTimer(1);
+  }
+  /// Returns the longest stall since the previous call, and resets it to 0.
+  qint64 take_longest_ms() { return std::exchange(longest_ms_, 0); }
+
+ protected:
+  void timerEvent(QTimerEvent*) override { longest_ms_ = std::max(longest_ms_, last_.restart()); }
+
+ private:
+  QElapsedTimer last_;
+  qint64 longest_ms_ = 0;
+};
+
+TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
+  MainWindow& w = window();
+  const std::vector<std::string> names =
+      kSanitizerBuild ? std::vector<std::string>{"one-server"}
+                      : std::vector<std::string>{"etcd-three", "three-of-everything",
+                                                 "web-shop-two-racks", "order-queue"};
+  QStringList options{"--json"};  // the first two topologies use the GUI and CLI defaults
+  for (const std::string& name : names) {
+    if (name == "web-shop-two-racks") {
+      w.results_page().findChild<QSpinBox*>("runs")->setValue(1'280);
+      options = {"--json", "--runs", "1280"};
+    }
+    ASSERT_TRUE(w.open(QString::fromStdString(library_path(name))));
+    w.run_simulation();
+    ASSERT_TRUE(
+        wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+    QProcess nines;
+    nines.start(QString::fromStdString(nines::test::nines_program()),
+                QStringList{"run", QString::fromStdString(library_path(name))} + options);
+    ASSERT_TRUE(nines.waitForFinished(120'000));
+    const QByteArray out = nines.readAllStandardOutput();
+    EXPECT_EQ(format_result_json(*document().topology(), *w.results_page().raw_result()),
+              out.toStdString());
+
+    // The estimates table must have the same values; its tooltips hold them at full precision.
+    const auto json = nlohmann::json::parse(out.toStdString());
+    std::map<std::pair<std::string, std::string>, std::array<std::string, 3>> table_values;
+    w.results_page().show_view(ResultsPage::View::estimates);
+    const QTableWidget& table = *w.results_page().estimates_table();
+    for (int r = 0; r < table.rowCount(); ++r) {
+      const auto tooltip_of = [&](int column) {
+        return table.item(r, column)->toolTip().toStdString();
+      };
+      table_values[{table.item(r, 0)->text().toStdString(), tooltip_of(1)}] = {
+          tooltip_of(2), tooltip_of(3), tooltip_of(4)};
+    }
+    int compared = 0;
+    const auto expect = [&](const std::string& subject, const std::string& measure,
+                            const nlohmann::json& estimate) {
+      const auto at = table_values.find({subject, measure});
+      ASSERT_NE(at, table_values.end()) << name << " " << subject << " " << measure;
+      const char* keys[] = {"value", "low", "high"};
+      for (int i = 0; i < 3; ++i) {
+        const auto& v = estimate.at(keys[i]);
+        EXPECT_EQ(at->second[static_cast<std::size_t>(i)],
+                  v.is_null() ? "" : fmt::format("{}", v.get<double>()))
+            << name << " " << subject << " " << measure;
+        ++compared;
+      }
+    };
+    for (const auto& [service, estimates] : json.at("services").items()) {
+      for (const char* m : {"unavailability", "availability", "nines", "downtime_per_year_s",
+                            "outages_per_year", "no_outage_probability"}) {
+        expect(service, m, estimates.at(m));
+      }
+      expect(service, "downtime_per_year_s_p95", estimates.at("downtime_per_year_s").at("p95"));
+    }
+    for (const auto& [group, estimates] : json.at("groups").items()) {
+      if (estimates.contains("lost_writes_per_year")) {
+        expect(group, "lost_writes_per_year", estimates.at("lost_writes_per_year"));
+      }
+    }
+    EXPECT_GE(compared, 21) << name;
+    // The headline shows nines to two decimals: request-based if so labelled, else time-based.
+    const QStringList summary_texts = w.results_page().summary_page().texts();
+    const auto& first = *json.at("services").begin();
+    const double headline_nines =
+        summary_texts.filter("of requests succeed").isEmpty()
+            ? first.at("nines").at("value").get<double>()
+            : -std::log10(1.0 - first.at("request_availability").at("value").get<double>());
+    EXPECT_EQ(summary_texts.value(1),
+              headline_nines > 9.0 ? QString(">9") : QString::number(headline_nines, 'f', 2))
+        << name;
+  }
+}
+
+TEST_F(SimulationRun, CanBePausedResumedAndStopped) {
+  MainWindow& w = window();
+  w.open_library_topology("web-shop");
+  ResultsPage& page = w.results_page();
+  w.show_page(MainWindow::Page::results);
+  page.start(50'000'000, "1y", 1);
+  ASSERT_TRUE(wait_for([&] { return page.raw_result() != nullptr; }));
+  QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
+  EXPECT_EQ(page.job().state(), SimulationJob::State::paused);
+  QTest::qWait(300);  // wait for the results of runs that were already in progress
+  const auto paused = page.raw_result()->outcome.summary.runs;
+  QTest::qWait(400);
+  EXPECT_EQ(page.raw_result()->outcome.summary.runs, paused);
+  QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
+  ASSERT_TRUE(wait_for([&] { return page.raw_result()->outcome.summary.runs > paused; }));
+  QTest::mouseClick(button(page, "stop"), Qt::LeftButton);
+  ASSERT_TRUE(wait_for([&] { return page.job().state() == SimulationJob::State::idle; }));
+  // Stopping keeps the results of the finished runs.
+  EXPECT_EQ(page.raw_result()->outcome.stop_reason, StopReason::interrupt);
+  EXPECT_GT(page.raw_result()->outcome.summary.runs, paused);
+  EXPECT_FALSE(page.charts().empty());
+}
+
+TEST_F(SimulationRun, WindowClosesPromptlyDuringASimulation) {
+  window().open_library_topology("web-shop");
+  window().results_page().start(50'000'000, "1y", 1);
+  ASSERT_TRUE(wait_for([&] { return window().results_page().raw_result() != nullptr; }));
+  EXPECT_TRUE(window().close());
+  QElapsedTimer time;
+  time.start();
+  window_.reset();
+  EXPECT_LT(time.elapsed(), 5'000);
+}
+
+TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
+  MainWindow& w = window();
+  w.open_library_topology("web-shop-two-racks");
+  w.show_page(MainWindow::Page::results);
+  w.results_page().start(2'000'000, "1y", 1);
+  ASSERT_TRUE(wait_for([&] { return w.results_page().raw_result() != nullptr; }));
+  const QString before = button(w.results_page(), "start")->text();
+  w.action("korean")->trigger();
+  QTest::qWait(50);
+  EXPECT_EQ(w.results_page().job().state(), SimulationJob::State::running);
+  EXPECT_NE(button(w.results_page(), "start")->text().toStdString(), before.toStdString());
+  const auto runs = w.results_page().raw_result()->outcome.summary.runs;
+  ASSERT_TRUE(wait_for([&] { return w.results_page().raw_result()->outcome.summary.runs > runs; }));
+  w.action("english")->trigger();
+  QTest::qWait(50);
+  EXPECT_EQ(button(w.results_page(), "start")->text().toStdString(), before.toStdString());
+  w.results_page().job().stop();
+  ASSERT_TRUE(
+      wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+}
+
+using EventLoop = SimulationRun;
+
+TEST_F(EventLoop, IsNeverBlockedForLong) {
+  constexpr qint64 kMaxStall_ms = kSanitizerBuild ? 3'000 : 50;
+  MainWindow& w = window();
+  write_file_bytes(file("large.yaml"),
+                   QByteArray::fromStdString(nines::test::rack_network_yaml(500)));
+  // A stall caused by the GUI occurs every time, while one caused by machine load does not. So
+  // each stage counts its best result out of up to three attempts.
+  std::map<std::string, qint64> longest_ms;
+  const auto measure_all_stages = [&] {
+    w.new_document();
+    EventLoopStallMeter stall_meter;
+    const auto record_stage = [&](const char* stage) {
+      const qint64 ms = stall_meter.take_longest_ms();
+      const auto [at, inserted] = longest_ms.emplace(stage, ms);
+      if (!inserted) at->second = std::min(at->second, ms);
+    };
+    EXPECT_TRUE(w.open(file("large.yaml")));
+    EXPECT_TRUE(document().topology())
+        << format_diagnostics(document().loaded().errors, document().loaded().source);
+    QTest::qWait(100);
+    record_stage("opening");
+    w.results_page().start(100'000, "1y", 1);
+    for (int i = 0; i < 40; ++i) {
+      w.canvas().horizontalScrollBar()->setValue(w.canvas().horizontalScrollBar()->value() + 20);
+      QTest::qWait(20);
+    }
+    record_stage("panning");
+    w.show_page(MainWindow::Page::results);
+    QTest::qWait(700);
+    record_stage("results");
+    w.show_page(MainWindow::Page::design);
+    w.scene().select({"s1-1"});
+    QTest::qWait(50);
+    record_stage("selecting");
+    for (const char key : {'#', ' ', 'a'}) {
+      QTest::keyClick(&w.editor(), key);
+      QTest::qWait(20);
+    }
+    record_stage("typing");
+    w.results_page().job().stop();
+    EXPECT_TRUE(
+        wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+    w.show_bottom_panel(MainWindow::BottomPanel::playback);
+    w.playback_panel().set_speed(86400.0);
+    w.playback_panel().play();
+    QTest::qWait(600);
+    w.playback_panel().end_playback();
+    record_stage("playback");
+  };
+  const auto too_long = [&] {
+    return std::any_of(longest_ms.begin(), longest_ms.end(),
+                       [](const auto& stage) { return stage.second > kMaxStall_ms; });
+  };
+  measure_all_stages();
+  for (int retry = 0; retry < 2 && too_long(); ++retry) measure_all_stages();
+  for (const auto& [stage, ms] : longest_ms) {
+    EXPECT_LE(ms, kMaxStall_ms) << stage;
+    std::printf("longest block of the event loop, %s: %lld ms\n", stage.c_str(),
+                static_cast<long long>(ms));
+  }
+}
+
+TEST_F(SimulationRun, ShowsStructuralAnalysisAndExactSolverResults) {
+  MainWindow& w = window();
+  w.open_library_topology("spof-moved");
+  w.action("spof")->trigger();
+  ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
+  ASSERT_EQ(w.structure_panel().analyses()[0].spofs.size(), 1u);
+  EXPECT_EQ(w.scene().component("lb")->mark().style, Mark::Style::down);
+  EXPECT_EQ(w.scene().component("web-1")->mark().style, Mark::Style::normal);
+  w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::cut_sets);
+  for (int row = 0; row < w.structure_panel().table()->rowCount(); ++row) {
+    w.structure_panel().table()->setCurrentCell(row, 0);
+    int highlighted = 0;
+    for (const auto& [name, item] : w.scene().components()) {
+      highlighted += item->mark().style == Mark::Style::down ? 1 : 0;
+    }
+    EXPECT_EQ(QString::number(highlighted), w.structure_panel().table()->item(row, 2)->text());
+  }
+  w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::importance);
+  EXPECT_EQ(w.scene().component("lb")->mark().style, Mark::Style::high_share);
+  // Editing the topology clears the structural analysis, which is now out of date.
+  w.scene().select({"web-2"});
+  w.canvas().remove_selected();
+  EXPECT_TRUE(w.structure_panel().analyses().empty());
+
+  w.open_library_topology("one-server");
+  w.results_page().solve_exactly();
+  // Lognormal repair times are not memoryless, so the page must report that it cannot solve this.
+  EXPECT_TRUE(wait_for([&] { return w.results_page().exact_note().contains("Not solved"); }));
+  w.document().open_unsaved(QString::fromStdString(R"(
+nines: 1
+components:
+  users: {kind: client}
+  a: {kind: node, failures: {crash: {mttf: 30d, mttr: 6h}}}
+groups: {g: {policy: active_active, members: [a]}}
+services: {app: {from: users, through: [g]}}
+)"),
+                            {}, "one.yaml");
+  w.results_page().start(640, "1y", 1);
+  ASSERT_TRUE(
+      wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+  w.results_page().solve_exactly();
+  QTableWidget* exact = w.results_page().findChild<QTableWidget*>("exact");
+  ASSERT_TRUE(wait_for([&] { return exact->rowCount() > 0; }));
+  // Unavailability = MTTR / (MTTF + MTTR).
+  EXPECT_NEAR(exact->item(0, 2)->text().toDouble(), 6.0 / (30 * 24 + 6), 1e-9);
+}
+
+TEST_F(InteractivePlayback, SteppingBackThroughAFailoverRestoresEachState) {
+  MainWindow& w = window();
+  w.open_library_topology("web-shop-two-racks");
+  PlaybackPanel& panel = w.playback_panel();
+  ASSERT_TRUE(panel.begin_playback());
+  panel.seek(3600.0);
+  panel.inject_failure("db-1");
+  const State failed = panel.playback()->state();
+  const int lines = panel.event_list()->count();
+  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+  std::vector<State> states{failed};
+  for (int i = 0; i < 4; ++i) {
+    panel.step_forward();
+    states.push_back(panel.playback()->state());
+  }
+  EXPECT_GT(panel.event_list()->count(), lines);
+  for (int i = 4; i-- > 0;) {
+    panel.step_back();
+    EXPECT_TRUE(panel.playback()->state() == states[static_cast<std::size_t>(i)]) << i;
+  }
+  EXPECT_EQ(panel.event_list()->count(), lines);
+  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+}
+
+TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
+  MainWindow& w = window();
+  w.open_library_topology("web-shop-two-racks");
+  PlaybackPanel& panel = w.playback_panel();
+  ASSERT_TRUE(panel.begin_playback());
+  panel.seek(60.0);
+  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "active");
+  // Fail the primary from its context menu.
+  QMenu* menu = panel.make_context_menu("db-1");
+  QAction* fail = nullptr;
+  for (QAction* action : menu->actions()) {
+    if (action->text().startsWith("Fail it")) fail = action;
+  }
+  ASSERT_NE(fail, nullptr);
+  fail->trigger();
+  menu->close();
+  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+  panel.set_speed(10.0);
+  panel.play();
+  ASSERT_TRUE(wait_for([&] { return w.scene().component("db-2")->mark().caption == "active"; }));
+  panel.pause();
+  bool failover_listed = false;
+  for (int i = 0; i < panel.event_list()->count(); ++i) {
+    failover_listed =
+        failover_listed || panel.event_list()->item(i)->text().contains("db-2 is active in db");
+  }
+  EXPECT_TRUE(failover_listed);
+  panel.repair("db-1");
+  EXPECT_NE(w.scene().component("db-1")->mark().caption, "failed");
+  // The canvas is read-only until playback ends.
+  EXPECT_TRUE(w.canvas().is_read_only());
+  panel.end_playback();
+  EXPECT_FALSE(w.canvas().is_read_only());
+  EXPECT_EQ(w.scene().component("db-1")->mark(), Mark{});
+}
+
+TEST_F(InteractivePlayback, ScenarioShowsEachFailoverStageForAtLeastASecond) {
+  MainWindow& w = window();
+  w.open_library_topology("checks-patient");
+  PlaybackPanel& panel = w.playback_panel();
+  ASSERT_TRUE(panel.begin_playback());
+  panel.seek(60.0);
+  // Maps each simulated event time to the wall-clock time at which the event list first showed it.
+  std::map<double, qint64> shown_ms;
+  QElapsedTimer time;
+  time.start();
+  QObject::connect(panel.event_list()->model(), &QAbstractItemModel::rowsInserted, &panel, [&] {
+    const int last = panel.event_list()->count() - 1;
+    shown_ms.emplace(panel.event_list()->item(last)->data(Qt::UserRole).toDouble(), time.elapsed());
+  });
+  bool finished = false;
+  QObject::connect(&panel, &PlaybackPanel::scenario_finished, &panel, [&] { finished = true; });
+  panel.play_scenario([&](Playback&) {
+    panel.seek(60.0);
+    panel.inject_failure("web-1");
+  });
+  // The group's caption on the canvas shows the failover stage and its remaining time.
+  const auto shows_countdown = [&] {
+    return w.scene().areas().at("web")->mark().caption.contains("left");
+  };
+  EXPECT_TRUE(wait_for(shows_countdown));
+  EXPECT_EQ(w.scene().component("users")->mark().caption, "no answer");
+  ASSERT_TRUE(wait_for([&] { return finished; }));
+  EXPECT_TRUE(w.scene().component("users")->mark().caption.isEmpty());
+  EXPECT_FALSE(panel.is_playing());
+  EXPECT_EQ(w.scene().component("web-2")->mark().caption, "active");
+  EXPECT_LT(panel.playback()->now_s(), 120.0) << "playback should stop when the failover ends";
+  ASSERT_GE(shown_ms.size(), 3u) << "failure, detection, takeover";
+  for (auto at = std::next(shown_ms.begin()); at != shown_ms.end(); ++at) {
+    EXPECT_GE(at->second - std::prev(at)->second, 1000) << at->first;
+  }
+  panel.play();  // playback resumes in real time, slow enough to follow a failover
+  EXPECT_EQ(panel.speed(), 1.0);
+  QTest::qWait(300);
+  EXPECT_LT(panel.playback()->now_s(), 120.0);
+}
+
+TEST_F(InteractivePlayback, PartitioningTwoRacksMarksLinksAsDown) {
+  MainWindow& w = window();
+  w.open_library_topology("web-shop-two-racks");
+  PlaybackPanel& panel = w.playback_panel();
+  ASSERT_TRUE(panel.begin_playback());
+  panel.seek(60.0);
+  panel.partition("domain:rack-a", "domain:rack-b");
+  int cut_links = 0;
+  for (const auto& [name, edge] : w.scene().edges())
+    cut_links += edge->mark().style == Mark::Style::down ? 1 : 0;
+  EXPECT_GE(cut_links, 1);
+}
+
+TEST_F(SimulationRun, ComparesTwoDesignsAndAllowsRenamingThem) {
+  MainWindow& w = window();
+  ComparePage& page = w.compare_page();
+  page.add_file(QString::fromStdString(library_path("two-sites-synchronous")));
+  page.add_file(QString::fromStdString(library_path("two-sites-asynchronous")));
+  page.set_runs(2'000);
+  page.start();
+  ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
+  EXPECT_EQ(page.comparison()->designs.size(), 2u);
+  EXPECT_GT(w.compare_page().findChild<QTableWidget*>("differences")->rowCount(), 3);
+  EXPECT_GE(page.charts().size(), 3u);
+  // The table lists each design with its nines, and a design can be renamed in its cell.
+  auto* designs = page.findChild<QTableWidget*>("designs");
+  for (int row : {0, 1}) EXPECT_GT(designs->item(row, 1)->text().toDouble(), 2.0);
+  designs->item(1, 0)->setText("cheap");
+  EXPECT_EQ(page.comparison()->designs[1].name, "cheap");
+  EXPECT_EQ(page.findChild<QTableWidget*>("differences")->item(0, 0)->text(), "cheap");
+  designs->item(0, 0)->setText("cheap");  // rejected, because the name is already in use
+  EXPECT_NE(designs->item(0, 0)->text(), "cheap");
+}
+
+TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
+  const auto design = [&](const QString& name, const char* service, const char* price) {
+    QString path = file(name + ".yaml");
+    write_file_bytes(path, QStringLiteral("nines: 1\ncomponents:\n  users: {kind: client}\n"
+                                          "  n: {kind: node, cost: {run: %2}, "
+                                          "failures: {f: {mttf: 30d, mttr: 1h}}}\n"
+                                          "groups: {g: {policy: active_active, members: n}}\n"
+                                          "services: {%1: {from: users, through: g}}\n")
+                               .arg(service, price)
+                               .toUtf8());
+    return path;
+  };
+  ComparePage& page = window().compare_page();
+  page.add_file(design("a", "shop", "100 EUR/month"));
+  page.add_file(design("b", "store", "200 EUR/month"));
+  page.set_runs(1'280);
+  page.start();
+  ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
+  EXPECT_TRUE(contains_text(page, "b has no service called shop"));
+  auto* designs = page.findChild<QTableWidget*>("designs");
+  EXPECT_EQ(designs->item(0, 2)->text().toStdString(), "1,200 EUR");
+  EXPECT_EQ(designs->item(1, 2)->text().toStdString(), "2,400 EUR");
+  page.clear();
+  QString status;
+  QObject::connect(&page, &ComparePage::status_message, &page,
+                   [&](const QString& text) { status = text; });
+  page.add_file(design("c", "shop", "100 EUR/month"));
+  page.add_file(design("d", "shop", "100 USD/month"));
+  page.start();
+  EXPECT_FALSE(page.is_running());
+  EXPECT_TRUE(status.contains("one currency")) << status.toStdString();
+}
+
+/// Like the command line, the results page warns that the confidence interval is too narrow. The
+/// outage duration chart must have a labelled axis even with a single outage.
+TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
+  MainWindow& w = window();
+  document().open_unsaved(
+      "nines: 1\ncomponents:\n  users: {kind: client}\n  n: {kind: node}\n"
+      "groups: {g: {policy: active_active, members: n}}\n"
+      "services: {s: {from: users, through: g}}\n"
+      "faults: [{at: 100d, component: n, for: 10min}]\n",
+      {}, "one.yaml");
+  w.results_page().start(1, "1y", 1);
+  ASSERT_TRUE(
+      wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
+  EXPECT_TRUE(contains_text(w.results_page(), "the range is too narrow"));
+  ChartView duration_chart;
+  duration_chart.show_chart(make_outage_duration_chart(*w.results_page().raw_result(), 0));
+  auto* axis =
+      qobject_cast<QCategoryAxis*>(duration_chart.chart()->axes(Qt::Horizontal).constFirst());
+  EXPECT_GE(axis->categoriesLabels().size(), 2);
+}
+
+}  // namespace
+}  // namespace nines::gui::test::run_test

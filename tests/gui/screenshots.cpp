@@ -1,0 +1,104 @@
+// Takes screenshots of the real GUI.
+//   nines_screenshots DIR [APPEARANCE…]: each screen, e.g. DIR/results-en-light-1366-100.png, by
+//     default in all 16 appearances
+//   nines_screenshots DIR film LANGUAGE [LESSON…]: each step of the lesson files, by default of all
+#include <cstdio>
+
+#include <QApplication>
+#include <QDialog>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "tests/gui/screens.hpp"
+
+namespace {
+
+using namespace nines;
+using namespace nines::gui;
+
+/// Saves a screenshot of the window, with any open dialog drawn on top of it.
+void save_screenshot(MainWindow& window, const QString& path) {
+  QPixmap picture = window.grab();
+  if (auto* dialog = window.findChild<QDialog*>()) {
+    QPainter painter(&picture);
+    painter.fillRect(picture.rect(), QColor(0, 0, 0, 64));
+    painter.drawPixmap(picture.rect().center() - dialog->rect().center(), dialog->grab());
+  }
+  if (!picture.save(path)) std::fprintf(stderr, "cannot write %s\n", qPrintable(path));
+}
+
+/// Saves numbered frames of each lesson from its first step to its last page, every half second
+/// during playback. Picks the first answer to each question. In an exercise, duplicates the first
+/// component, checks the design, and opens every hint and the solution.
+void record_lessons(MainWindow& window, const QString& folder,
+                    const std::vector<QString>& lessons) {
+  int frame = 0;
+  const auto save_frame = [&] {
+    QTest::qWait(100);
+    save_screenshot(window,
+                    QStringLiteral("%1/%2.png").arg(folder).arg(frame++, 4, 10, QChar('0')));
+  };
+  const auto button = [&](const char* name) { return window.findChild<QPushButton*>(name); };
+  const auto press = [&](const char* name) {
+    if (!button(name)->isVisible()) return;
+    button(name)->click();
+    while (window.is_busy() || !button("next")->isEnabled()) {
+      QTest::qWait(400);
+      if (window.playback_panel().is_playing()) save_frame();
+    }
+    save_frame();
+  };
+  for (const QString& path : lessons) {
+    window.begin_lesson(path);
+    while (button("next")->isVisible()) {
+      const LessonStep& step = window.lesson_panel().step();
+      save_frame();
+      if (!step.answers.empty()) window.lesson_panel().select_answer(0);
+      press("deed");
+      if (is_exercise(step.action))
+        window.scene().select({window.scene().components().begin()->first});
+      press("exercise-twin");
+      press("check");
+      for (std::size_t i = 0; i < step.hints.size(); ++i) press("hint");
+      press("solution");
+      button("next")->click();
+    }
+    save_frame();
+    window.lesson_panel().end_lesson();
+  }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+  QApplication app(argc, argv);
+  const QStringList arguments = QApplication::arguments().mid(1);
+  const QString folder = arguments.value(0, ".");
+  const QTemporaryDir settings;
+  qputenv("HOME", settings.path().toUtf8());  // keeps local paths out of screenshots
+  MainWindow window(settings.path());
+  window.ask_about_changes = [] { return MainWindow::SaveChoice::discard; };
+  window.show();
+  if (arguments.value(1) == "film") {
+    gui::test::Appearance{arguments.value(2, "en")}.apply_to(window);
+    record_lessons(window, folder,
+                   arguments.size() > 3 ? std::vector(arguments.begin() + 3, arguments.end())
+                                        : lesson_paths());
+    return 0;
+  }
+  gui::test::visit_screens(window, settings.path(), [&](const QString& screen) {
+    for (const gui::test::Appearance& appearance : gui::test::all_appearances()) {
+      if (arguments.size() > 1 && !arguments.contains(appearance.name())) continue;
+      appearance.apply_to(window);
+      if (screen == "dialog") {  // a dialog keeps the language in which it was opened
+        delete window.findChild<QDialog*>();
+        window.import_config(settings.filePath("haproxy.cfg"));
+        QTest::qWait(1);
+      }
+      if (screen == "gallery") QTest::qWait(1000);  // wait for the thumbnails to be redrawn
+      save_screenshot(window, folder + "/" + screen + "-" + appearance.name() + ".png");
+    }
+  });
+  return 0;
+}

@@ -1,0 +1,255 @@
+// Tests on generated topologies that results are consistent with each other (shares add up to 1,
+// costs to their total), and that changes with a known effect on the results have that effect.
+#include <cmath>
+#include <numeric>
+#include <regex>
+
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
+#include "studies/study/runner.hpp"
+#include "studies/study/study_scheduler.hpp"
+#include "tests/engine/run/reference_simulator.hpp"
+#include "tests/models/generated/properties.hpp"
+#include "topologies/document/write.hpp"
+
+namespace nines::test::conservation_test {
+namespace {
+
+std::string format_estimates(const Estimates& estimates) {
+  std::string lines;
+  for (const NamedEstimate& named : flatten_estimates(estimates)) {
+    lines += fmt::format("{} {} {}\n", named.subject, named.measure, named.estimate.value);
+  }
+  return lines;
+}
+
+struct EventLog final : EventObserver {
+  std::vector<std::pair<double, std::uint32_t>> events;
+  void on_event(double t_s, SlotId slot, const StateView&) override {
+    events.emplace_back(t_s, static_cast<std::uint32_t>(slot));
+  }
+};
+
+/// The reference simulator scans all slots for the next event, so it is slow but easy to verify.
+TEST(GeneratedTopologies, ProduceTheSameEventsAsInTheReferenceSimulator) {
+  check_property([](const Topology& topology) -> std::string {
+    const auto system = compile(topology);
+    EventLog actual;
+    Simulator simulator(*system->model, {1, StartCondition::all_new}, {}, &actual);
+    simulator.begin_run(3);
+    simulator.advance(20 * kDay_s);
+    EventLog expected;
+    ReferenceSimulator reference(*system->model, 1, StartCondition::all_new, {}, &expected);
+    reference.run(3, 20 * kDay_s);
+    return actual.events == expected.events ? "" : "the simulators tell two stories";
+  });
+}
+
+double total_share(const std::vector<CauseShare>& shares) {
+  return std::accumulate(
+      shares.begin(), shares.end(), 0.0,
+      [](double sum, const CauseShare& cause) { return sum + cause.share.value; });
+}
+
+/// Returns "" if `a` and `b` agree within a tolerance of 1e-6, or else a message with `label`.
+std::string describe_mismatch(const std::string& label, double a, double b) {
+  const bool equal = std::abs(a - b) <= 1e-6 * (1.0 + std::abs(a) + std::abs(b));
+  return equal ? "" : fmt::format("{}: {} and {}. ", label, a, b);
+}
+
+std::string service_inconsistencies(const ServiceEstimates& s, const ServiceSummary& totals,
+                                    double observed_s) {
+  std::string errors =
+      describe_mismatch("downtime", s.unavailability.value * kYear_s, s.downtime_per_year_s.value) +
+      describe_mismatch("availability", 1.0 - s.unavailability.value, s.availability.value) +
+      describe_mismatch("downtime of all runs", totals.downtime.x / observed_s,
+                        s.unavailability.value);
+  if (totals.downtime.x > 0) {
+    errors += describe_mismatch("shares of the causes", total_share(s.downtime_by_cause), 1.0) +
+              describe_mismatch("shares of their kinds", total_share(s.downtime_by_category), 1.0) +
+              describe_mismatch("shares of the sets", total_share(s.downtime_by_cut_set), 1.0);
+    const double outages = s.outages_per_year.value;
+    if (s.time_between_outages_s && outages > 0) {
+      errors += describe_mismatch(
+          "up and down", outages * s.time_between_outages_s->value + s.downtime_per_year_s.value,
+          kYear_s);
+    }
+  }
+  if (s.request_availability && totals.offered_requests > 0) {
+    errors += describe_mismatch("served and failed",
+                                s.request_availability->value +
+                                    totals.failed_requests.x / totals.offered_requests,
+                                1.0) +
+              describe_mismatch("failed requests", totals.failed_requests.x * kYear_s / observed_s,
+                                s.failed_requests_per_year->value);
+  }
+  if (totals.failed_requests.x > 0)
+    errors += describe_mismatch("causes of failed requests",
+                                total_share(s.failed_requests_by_cause), 1.0);
+  if (s.max_downtime_per_year_s < s.downtime_quantiles_s.p99.value * (1.0 - 1e-6))
+    errors += "a quantile above the largest. ";
+  return errors;
+}
+
+TEST(GeneratedTopologies, HaveConsistentDowntimeRequestAndCostTotals) {
+  check_property([](const Topology& topology) -> std::string {
+    const auto system = compile(topology);
+    Campaign campaign = few_runs(topology);
+    campaign.runs = 16;
+    const CampaignOutcome outcome = run_campaign(*system, campaign);
+    const Estimates estimates = estimate(*system, campaign, outcome);
+    std::string errors;
+    for (std::size_t s = 0; s < estimates.services.size(); ++s) {
+      const std::string service_errors = service_inconsistencies(
+          estimates.services[s], outcome.summary.services[s], outcome.summary.observed_s);
+      if (!service_errors.empty()) errors += system->services[s].name + ": " + service_errors;
+    }
+    for (const GroupSummary& group : outcome.summary.groups) {
+      if (group.completed.x + group.failed.x > group.started.x)
+        errors += "more takeovers ended than began. ";
+    }
+    if (const auto& costs = estimates.costs) {
+      errors += describe_mismatch("costs", costs->total.value,
+                                  costs->capital + costs->running + costs->repairs.value +
+                                      costs->downtime.value + costs->lost_writes.value);
+    }
+    return errors;
+  });
+}
+
+/// Returns `text` with each match of `pattern` replaced by `convert` of its first capture group.
+std::string replace_matches(const std::string& text, const std::regex& pattern,
+                            const std::function<std::string(const std::string& number)>& convert) {
+  std::string out;
+  auto from = text.cbegin();
+  for (std::smatch found; std::regex_search(from, text.cend(), found, pattern);
+       from = found[0].second) {
+    out.append(from, found[0].first);
+    out += convert(found[1]);
+  }
+  return out.append(from, text.cend());
+}
+
+/// Rewriting hours as minutes, days as hours and years as months must not change any result.
+TEST(GeneratedTopologies, GiveTheSameResultsInOtherTimeUnits) {
+  const std::regex years("\\b([0-9]+)y\\b");
+  const std::regex days("\\b([0-9]+)d\\b");
+  const std::regex hours("\\b([0-9]+)h\\b");
+  const auto scale_to_unit = [](int factor, const char* unit) {
+    return [=](const std::string& number) {
+      return fmt::format("{}{}", factor * std::stol(number), unit);
+    };
+  };
+  check_property([&](const Topology& topology) -> std::string {
+    std::string converted = replace_matches(write_yaml(topology), hours, scale_to_unit(60, "min"));
+    converted = replace_matches(converted, days, scale_to_unit(24, "h"));
+    converted = replace_matches(converted, years, scale_to_unit(12, "month"));
+    return result_fingerprint(topology_from_yaml(converted)) == result_fingerprint(topology)
+               ? ""
+               : "other figures:\n" + converted;
+  });
+}
+
+/// With 50 % more load, the fraction of requests that are served must not rise.
+TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
+  const std::regex rates("\\b((?:reads|writes): [0-9]+)/s");
+  int compared = 0;
+  check_property([&](const Topology& topology) -> std::string {
+    if (topology.groups.front().settings.has("scaling")) return "";  // autoscaling adds capacity
+    const std::string text =
+        replace_matches(write_yaml(topology), rates, [](const std::string& rate) {
+          const std::size_t value_at = rate.find(' ') + 1;
+          return fmt::format("{}{}/s", rate.substr(0, value_at),
+                             1.5 * std::stod(rate.substr(value_at)));
+        });
+    const LoadResult higher_load = load_topology("more.yaml", text, {});
+    if (!higher_load.topology) return "";  // rejected: capacity is too low for the higher load
+    const auto served_fractions = [](const Topology& variant) {
+      const auto system = compile(variant);
+      const CampaignOutcome outcome = run_campaign(*system, few_runs(variant));
+      std::vector<double> shares;
+      for (const ServiceSummary& s : outcome.summary.services) {
+        shares.push_back(s.offered_requests > 0 ? 1.0 - s.failed_requests.x / s.offered_requests
+                                                : 1.0);
+      }
+      return shares;
+    };
+    const std::vector<double> before = served_fractions(topology);
+    const std::vector<double> after = served_fractions(*higher_load.topology);
+    std::string errors;
+    for (std::size_t s = 0; s < before.size(); ++s) {
+      compared += before[s] < 1.0 ? 1 : 0;
+      if (after[s] > before[s] + 1e-9)
+        errors += fmt::format("{}: {} and with more load {}. ", s, before[s], after[s]);
+    }
+    return errors;
+  });
+  EXPECT_GT(compared, 250);
+}
+
+/// A study of one design on two threads gives the same estimates as a single-threaded campaign.
+TEST(GeneratedTopologies, GiveTheSameResultsInAStudyAsInADirectRun) {
+  const auto find_violation = [](const Topology& topology) -> std::string {
+    StudyTexts texts;
+    texts.text = "nines-study: 1\ntopology: base.yaml\nruns: 64\nhorizon: 2d\n";
+    texts.topology_path = "base.yaml";
+    texts.topology_text = write_yaml(topology);
+    const LoadedStudy loaded = load_study(std::move(texts));
+    if (!loaded.study) return format_study_errors(loaded);
+    DesignCache designs(loaded);
+    std::string study_results;
+    StudyScheduler scheduler(designs, nullptr, {}, {},
+                             [&](std::size_t, std::unique_ptr<DesignResult> result) {
+                               study_results = format_estimates(result->estimates());
+                             });
+    const std::atomic<bool> not_cancelled{false};
+    run_on_threads(scheduler, designs, 2, not_cancelled);
+    const auto system = compile(topology);
+    Campaign campaign = few_runs(topology);
+    campaign.runs = 64;
+    campaign.horizon_s = 2 * kDay_s;
+    const std::string direct_results =
+        format_estimates(estimate(*system, campaign, run_campaign(*system, campaign)));
+    return study_results == direct_results
+               ? ""
+               : fmt::format("a study says\n{}and a run\n{}", study_results, direct_results);
+  };
+  check_property(find_violation, quick_or_long(100U, 5000U));
+}
+
+/// Two identical services that share their components must have identical estimates. Services with
+/// load surges are skipped, because each service draws its surges independently.
+TEST(GeneratedTopologies, GiveIdenticalServicesIdenticalEstimates) {
+  int compared = 0;
+  check_property(
+      [&](const Topology& topology) -> std::string {
+        if (topology.services.front().settings.has("surges")) return "";
+        std::string text = write_yaml(topology);
+        const std::size_t begin = text.find("\nservices:\n  s:\n") + 11;
+        std::size_t end = begin;
+        do {
+          end = text.find('\n', end) + 1;
+        } while (text.compare(end, 4, "    ") == 0);
+        std::string twin = text.substr(begin, end - begin);
+        twin.replace(2, 1, "twin");
+        text.insert(end, twin);
+        const LoadResult with_twin = load_topology("twins.yaml", text, {});
+        if (!with_twin.topology) return "";  // rejected: capacity is too low for two services
+        ++compared;
+        const auto system = compile(*with_twin.topology);
+        const Campaign campaign = few_runs(*with_twin.topology);
+        std::map<std::string, std::string> by_subject;
+        for (const NamedEstimate& named :
+             flatten_estimates(estimate(*system, campaign, run_campaign(*system, campaign)))) {
+          by_subject[named.subject] += fmt::format("{} {}\n", named.measure, named.estimate.value);
+        }
+        return by_subject["s"] == by_subject["twin"]
+                   ? ""
+                   : by_subject["s"] + "\nand\n" + by_subject["twin"] + text;
+      },
+      quick_or_long(250U, 5000U));
+  EXPECT_GT(compared, 200);
+}
+
+}  // namespace
+}  // namespace nines::test::conservation_test

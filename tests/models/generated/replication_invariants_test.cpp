@@ -1,0 +1,368 @@
+// Tests on generated replicated groups that each acknowledged write survives or is counted as lost.
+#include <random>
+
+#include <fmt/format.h>
+
+#include "engine/run/fluids.hpp"
+#include "engine/run/simulator.hpp"
+#include "models/measures/tallies.hpp"
+#include "models/mechanisms/replication.hpp"
+#include "tests/engine/run/reference_simulator.hpp"
+#include "tests/models/event_recorder.hpp"
+#include "tests/support.hpp"
+#include "tests/test_size.hpp"
+
+namespace nines::test::replication_invariants_test {
+namespace {
+
+constexpr double kHorizon_s = 200 * kHour_s;
+const auto kTopologyCount = quick_or_long<std::uint64_t>(300, 2000);
+
+/// Generates a primary-replica group of two to four members with random replication modes, failures
+/// and failover settings. Half of the topologies have a network with two routers.
+class ReplicatedTopology {
+ public:
+  explicit ReplicatedTopology(std::uint64_t seed) : random_(seed) {}
+
+  bool promotes_standby = true;
+  int cascading_streams = 0;         ///< number of streams whose source is another replica
+  bool strictly_synchronous = true;  ///< synchronous, never degrades, promotes, destroys no data
+
+  std::string text() {
+    const int members = one_of({2, 2, 3, 3, 4});
+    const bool networked = chance(0.5);
+    const bool destroys_data = chance(0.3);
+    std::string out = "nines: 1\ncomponents:\n  users: {kind: client}\n";
+    if (networked) out += "  r-[1..2]: {kind: router, failures: {f: {mttf: 120h, mttr: 2h}}}\n";
+    out += fmt::format(
+        "  db-[1..{}]: {{kind: node, failures: {{crash: {{mttf: {}h, mttr: {}h}}{}}}}}\n", members,
+        one_of({30, 60, 120}), one_of({1, 4, 10}),
+        destroys_data ? ", disk: {effect: silent, mttf: 150h, mttr: 3h, destroys_data: "
+                        "true}"
+                      : "");
+    if (networked) {
+      out += "links:\n  u-1: {between: [users, r-1]}\n";
+      if (chance(0.7)) out += "  u-2: {between: [users, r-2]}\n";
+      out += "  trunk: {between: [r-1, r-2], failures: {cut: {mttf: 80h, mttr: 2h}}}\n";
+      for (int m = 1; m <= members; ++m) {
+        out += fmt::format("  l-{}: {{between: [r-{}, db-{}]}}\n", m, 1 + (m + 1) % 2, m);
+      }
+    }
+    std::string streams;
+    const bool cascading = members > 2 && chance(0.15);
+    for (int m = 3; cascading && m <= members; ++m) {
+      streams += fmt::format(
+          "  s-{0}: {{to: db-{0}, from: db-{1}, {2}}}\n", m, m - 1,
+          chance(0.5) ? "delay: 2min" : "lag: 5min, failures: {f: {mttf: 60h, mttr: 3h}}");
+      ++cascading_streams;
+    }
+    for (int m = 1; !cascading && m <= members; ++m) {
+      if (!chance(0.4)) continue;
+      std::string keys = chance(0.6) ? random_mode_keys() : std::string();
+      if (chance(0.5)) {
+        keys += fmt::format(", failures: {{f: {{mttf: {}h, mttr: {}h}}}}", one_of({40, 100}),
+                            one_of({1, 5}));
+      }
+      streams += fmt::format("  s-{}: {{to: db-{}{}}}\n", m, m, keys);
+    }
+    if (!streams.empty()) out += "streams:\n" + streams;
+    std::string replication_keys = random_mode_keys();
+    if (cascading) {
+      replication_keys = chance(0.5) ? ", lag: 10min" : ", lag: exponential(mean=10min)";
+      strictly_synchronous = false;
+    }
+    replication_keys.erase(0, 2);  // drop the leading ", "
+    if (replication_keys.find("synchronous") != std::string::npos && replication_keys[6] != 'a' &&
+        chance(0.4)) {
+      replication_keys += fmt::format(", degrade_after: {}", chance(0.3) ? "0s" : "10min");
+      strictly_synchronous = false;
+    }
+    if (chance(0.4)) replication_keys += ", data: 100GB, resync: 20MB/s";
+    if (chance(0.4)) replication_keys += ", diverged: rewind";
+    if (destroys_data) strictly_synchronous = false;
+    std::string group = fmt::format("policy: primary_replica, members: db-*, replication: {{{}}}",
+                                    replication_keys);
+    const bool heartbeat = chance(0.5);
+    group += heartbeat     ? ", detection: {heartbeat: {interval: 1s, misses: 5}}"
+             : chance(0.5) ? ", detection: perfect"
+                           : ", detection: {delay: {down: exponential(mean=5min), up: 1min}}";
+    promotes_standby = heartbeat || !chance(0.2);
+    if (!promotes_standby) {
+      group += ", promotion: none";
+      strictly_synchronous = false;
+    }
+    if (promotes_standby && heartbeat && chance(0.3)) group += ", fencing: true";
+    if (promotes_standby && heartbeat && chance(0.3)) group += ", quorum: true";
+    const bool perfect = group.find("perfect") != std::string::npos;
+    if (!perfect && chance(0.6)) group += ", takeover: 2min";
+    if (promotes_standby && chance(0.6)) {
+      group += fmt::format(", stale_promotion: {}", chance(0.6) ? "at_once" : "{after: 1h}");
+    }
+    if (chance(0.4)) {
+      group += ", failback: automatic";
+      if (chance(0.5)) group += ", failback_takes: 1min";
+    }
+    if (chance(0.3)) group += chance(0.5) ? ", reads: any" : ", reads: any, max_staleness: 2h";
+    if (destroys_data && chance(0.7)) group += ", backup: {every: 24h, restore: 2h}";
+    return out + "groups:\n  db: {" + group +
+           "}\nservices:\n  s: {from: users, through: db, workload: {reads: 50/s, writes: 10/s}}\n";
+  }
+
+ private:
+  int one_of(std::vector<int> values) {
+    return values[std::uniform_int_distribution<std::size_t>(0, values.size() - 1)(random_)];
+  }
+  bool chance(double p) { return std::uniform_real_distribution<double>(0.0, 1.0)(random_) < p; }
+  std::string random_mode_keys() {
+    switch (one_of({0, 0, 1, 1, 2, 3})) {
+      case 0: {
+        strictly_synchronous = false;
+        std::string keys = ", mode: asynchronous";
+        if (chance(0.6)) keys += chance(0.5) ? ", lag: 10min" : ", lag: exponential(mean=10min)";
+        if (chance(0.4)) keys += ", delay: 5min";
+        if (chance(0.3)) keys += ", bandwidth: 15kB/s, write_size: 1kB";
+        return keys;
+      }
+      case 1:
+        return ", mode: synchronous";
+      case 2:
+        strictly_synchronous = false;
+        return ", mode: semi_synchronous";
+      default:
+        strictly_synchronous = false;
+        return ", mode: periodic, every: 6h, ship: 1h";
+    }
+  }
+  std::mt19937_64 random_;
+};
+
+/// Counts a group's writes from served rates and reported losses, and checks backlogs against them.
+class WriteLedger final : public Observer {
+ public:
+  explicit WriteLedger(const System& system) : system_(system), model_(*system.model) {
+    for (std::size_t f = 0; f < model_.fluids.size(); ++f) {
+      if (model_.fluids[f].name.ends_with("/behind")) backlog_fluids_.push_back(f);
+      if (model_.fluids[f].name.ends_with("/doomed")) doomed_fluid_ = f;
+    }
+    const auto find_cell = [&](const std::string& name) {
+      for (std::size_t c = 0; c < model_.cells.size(); ++c) {
+        if (model_.cells[c].name == name) return c;
+      }
+      ADD_FAILURE() << name;
+      return std::size_t{0};
+    };
+    primary_index_cell_ = find_cell("db/head");
+    second_writer_cell_ = find_cell("db/old acts");
+    for (const CompiledGroup::Member& member : system.groups[0].members) {
+      sync_state_cells_.push_back(find_cell("db/" + member.name() + "/standing"));
+      has_data_cells_.push_back(find_cell("db/" + member.name() + "/whole"));
+    }
+  }
+  const Simulator* simulator = nullptr;
+  bool promotes_standby = true;
+  double acknowledged = 0.0;
+  double lost = 0.0;
+  double rejected = 0.0;
+  double offered = 0.0;
+  std::uint64_t loss_events = 0;
+  std::uint64_t backlog_checks = 0;  ///< checks of a disconnected replica's backlog growth
+
+  void on_run_begin(const Snapshot& snapshot) override {
+    ++snapshot.control.instant_subscribers;
+    acknowledged = lost = rejected = offered = last_update_s_ = 0.0;
+    served_per_s_ = former_primary_per_s_ = offered_per_s_ = 0.0;
+    previous_sample_.clear();
+    has_second_writer_ = false;
+  }
+  void on_numbers_change(const Snapshot& snapshot, EvaluationId id,
+                         std::span<const double> numbers) override {
+    for (const WriteSource& source : system_.groups[0].replication->writes) {
+      if (source.evaluation != id) continue;
+      integrate_until(snapshot.time_s);
+      served_per_s_ = numbers[source.rate_number];
+      former_primary_per_s_ = numbers[source.former_primary_number];
+      offered_per_s_ = numbers[source.rate_number - ServiceNumbers::kServed];
+      EXPECT_LE(served_per_s_, offered_per_s_ * (1.0 + 1e-12));
+      EXPECT_LE(former_primary_per_s_, served_per_s_ * (1.0 + 1e-12));
+    }
+  }
+  void on_reward(const Snapshot& snapshot, MeasureId measure, double amount) override {
+    if (measure != system_.groups[0].replication->lost_writes) return;
+    integrate_until(snapshot.time_s);
+    EXPECT_GE(amount, 0.0);
+    lost += amount;
+    loss_events += amount > 0 ? 1 : 0;
+    EXPECT_LE(lost, acknowledged + tolerance()) << "more writes were lost than acknowledged";
+  }
+  void on_instant(const Snapshot& snapshot) override {
+    integrate_until(snapshot.time_s);
+    check_invariants(snapshot.time_s);
+  }
+  void on_run_end(const Snapshot& snapshot) override { integrate_until(snapshot.time_s); }
+  double doomed_writes() const { return level(doomed_fluid_, simulator->current_state().now_s); }
+
+ private:
+  struct Sample {
+    double t_s;
+    int primary;
+    bool primary_alive;
+    std::vector<int> sync_states;
+    std::vector<double> backlogs;
+    double primary_writes;  ///< total writes acknowledged by primaries up to `t_s`
+  };
+  double primary_writes_per_s() const {
+    if (!has_second_writer_) return served_per_s_;
+    if (promotes_standby) return served_per_s_ - former_primary_per_s_;
+    return primary_active_ ? (primary_superseded_ ? former_primary_per_s_
+                                                  : served_per_s_ - former_primary_per_s_)
+                           : 0.0;
+  }
+  double tolerance() const { return 1e-9 * acknowledged + 1e-6; }
+  double level(std::size_t fluid, double t_s) const {
+    return level_at(simulator->current_state().fluids[fluid], model_.fluids[fluid], t_s);
+  }
+  void integrate_until(double t_s) {
+    acknowledged += served_per_s_ * (t_s - last_update_s_);
+    // A primary that has lost its role still counts as the primary until a replica is promoted.
+    primary_writes_ += primary_writes_per_s() * (t_s - last_update_s_);
+    rejected += (offered_per_s_ - served_per_s_) * (t_s - last_update_s_);
+    offered += offered_per_s_ * (t_s - last_update_s_);
+    last_update_s_ = t_s;
+  }
+  void check_invariants(double t_s) {
+    const State& now = simulator->current_state();
+    Sample sample{t_s, now.cells[primary_index_cell_], false, {}, {}, primary_writes_};
+    // No replica's backlog may exceed the surviving writes: acknowledged - lost - doomed.
+    const double surviving = acknowledged - lost - level(doomed_fluid_, t_s);
+    EXPECT_GE(surviving, -tolerance());
+    for (std::size_t m = 0; m < backlog_fluids_.size(); ++m) {
+      sample.sync_states.push_back(now.cells[sync_state_cells_[m]]);
+      sample.backlogs.push_back(level(backlog_fluids_[m], t_s));
+      EXPECT_GE(sample.backlogs[m], 0.0);
+      EXPECT_LE(sample.backlogs[m], surviving + tolerance()) << m;
+    }
+    EXPECT_NEAR(sample.backlogs[static_cast<std::size_t>(sample.primary)], 0.0, tolerance());
+    // A disconnected replica's backlog grows by exactly the writes that the primary acknowledges.
+    if (!previous_sample_.empty() && previous_sample_.back().primary == sample.primary &&
+        loss_events == previous_loss_events_) {
+      const Sample& previous = previous_sample_.back();
+      for (std::size_t m = 0; m < backlog_fluids_.size(); ++m) {
+        const bool stayed_disconnected =
+            previous.sync_states[m] == ReplicationPlan::kDisconnected &&
+            sample.sync_states[m] == ReplicationPlan::kDisconnected;
+        if (!stayed_disconnected || static_cast<int>(m) == sample.primary) continue;
+        EXPECT_NEAR(sample.backlogs[m] - previous.backlogs[m],
+                    sample.primary_writes - previous.primary_writes, tolerance())
+            << m;
+        ++backlog_checks;
+      }
+    }
+    previous_loss_events_ = loss_events;
+    has_second_writer_ = now.cells[second_writer_cell_] != 0;
+    const CompiledGroup::Member& primary =
+        system_.groups[0].members[static_cast<std::size_t>(sample.primary)];
+    primary_active_ = now.cells[index(primary.active)] != 0;
+    primary_superseded_ = now.cells[index(primary.superseded)] != 0;
+    // A primary that accepts writes must have its data.
+    if (primary_writes_per_s() > 0) {
+      EXPECT_EQ(now.cells[has_data_cells_[static_cast<std::size_t>(sample.primary)]], 1);
+    }
+    previous_sample_.assign(1, sample);
+  }
+
+  const System& system_;
+  const Model& model_;
+  std::vector<std::size_t> backlog_fluids_, sync_state_cells_, has_data_cells_;
+  std::size_t doomed_fluid_ = 0;
+  std::size_t primary_index_cell_ = 0;
+  std::size_t second_writer_cell_ = 0;
+  bool has_second_writer_ = false;
+  bool primary_active_ = true;
+  bool primary_superseded_ = false;
+  std::vector<Sample> previous_sample_;
+  std::uint64_t previous_loss_events_ = 0;
+  double served_per_s_ = 0.0;
+  double former_primary_per_s_ = 0.0;
+  double primary_writes_ = 0.0;
+  double offered_per_s_ = 0.0;
+  double last_update_s_ = 0.0;
+};
+
+TEST(GeneratedReplication, AccountsForEveryWrite) {
+  double acknowledged = 0.0;
+  double lost = 0.0;
+  std::uint64_t loss_events = 0;
+  std::uint64_t backlog_checks = 0;
+  int strict_count = 0;
+  int cascading_streams = 0;
+  std::uint64_t valid_count = 0;
+  std::uint64_t seed = 0;
+  while (valid_count < kTopologyCount) {
+    ++seed;
+    ReplicatedTopology generated(seed);
+    const std::string text = generated.text();
+    SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
+    // Skip topologies that are rejected because a key has no effect in any stream's mode.
+    const LoadResult loaded = load_topology("generated.yaml", text, "");
+    if (!loaded.topology) continue;
+    ++valid_count;
+    const auto system = compile(*loaded.topology);
+    WriteLedger ledger(*system);
+    TallyObserver tally(*system->model, system->groups, system->services, {});
+    OutageObserver outages(*system->model, system->services, {});
+    EventRecorder actual;
+    Simulator simulator(*system->model, {seed}, {&ledger, &tally, &outages, &actual}, &actual);
+    ledger.simulator = &simulator;
+    ledger.promotes_standby = generated.promotes_standby;
+    simulator.begin_run(0);
+    outages.start_counting(simulator.snapshot(), 0);
+    tally.start_counting(simulator.snapshot(), 0);
+    simulator.advance(kHorizon_s);
+    const double doomed = ledger.doomed_writes();
+    RunsSummary summary;
+    summary.groups.resize(system->groups.size());
+    summary.services.resize(system->services.size());
+    outages.stop_counting(simulator.snapshot());
+    tally.stop_counting(simulator.snapshot(), summary);
+    simulator.end_run();
+
+    EXPECT_NEAR(ledger.offered, ledger.acknowledged + ledger.rejected, 1e-9 * ledger.offered);
+    const auto outage_summary = outages.take_summary();
+    EXPECT_NEAR(outage_summary->services[2].failed_requests.x, ledger.rejected,
+                1e-6 * ledger.offered);
+    // The summary's lost writes are the reported losses plus writes held only by a former primary.
+    EXPECT_NEAR(summary.groups[0].lost_writes.x,
+                ledger.lost + (generated.promotes_standby ? doomed : 0.0),
+                1e-9 * ledger.acknowledged + 1e-6);
+    EXPECT_LE(summary.groups[0].lost_writes.x, ledger.acknowledged + 1e-6);
+    if (generated.strictly_synchronous) {
+      EXPECT_EQ(ledger.lost, 0.0) << "strictly synchronous replication lost writes";
+      ++strict_count;
+    }
+    cascading_streams += generated.cascading_streams;
+    acknowledged += ledger.acknowledged;
+    lost += ledger.lost;
+    loss_events += ledger.loss_events;
+    backlog_checks += ledger.backlog_checks;
+
+    EventRecorder expected;
+    ReferenceSimulator reference(*system->model, seed, StartCondition::all_new, {&expected},
+                                 &expected);
+    reference.run(0, kHorizon_s);
+    EXPECT_TRUE(actual.lines == expected.lines) << "the simulators differ";
+    if (HasFailure()) break;
+  }
+  fmt::print(
+      "{} topologies of seeds 1 to {}: {:.0f} writes acknowledged, {:.0f} lost in {} losses; {} of "
+      "the "
+      "topologies strictly synchronous; {} stretches of backlog followed, {} streams from copies\n",
+      valid_count, seed, acknowledged, lost, loss_events, strict_count, backlog_checks,
+      cascading_streams);
+  EXPECT_GT(static_cast<std::uint64_t>(20 * cascading_streams), kTopologyCount);
+  EXPECT_LT(seed, kTopologyCount * 5 / 4);
+  EXPECT_GT(loss_events, 2 * kTopologyCount);
+  EXPECT_GT(static_cast<std::uint64_t>(40 * strict_count), kTopologyCount);
+}
+
+}  // namespace
+}  // namespace nines::test::replication_invariants_test

@@ -1,0 +1,224 @@
+// Tests the results that support a decision: per-service objectives, input uncertainty,
+// sensitivity, blind spots, capacity shortfalls and the summary.
+#include <regex>
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "models/measures/summary_bytes.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/report/summary/summary.hpp"
+#include "studies/run/run_campaign.hpp"
+#include "studies/study/bottleneck.hpp"
+#include "studies/study/sensitivity.hpp"
+#include "tests/support.hpp"
+#include "topologies/structure/blind_spots.hpp"
+
+namespace nines::test::decision_support_test {
+namespace {
+
+LoadResult load_or_throw(const std::string& text) {
+  LoadResult loaded = load_topology("test.yaml", "nines: 1\n" + text, "");
+  if (!loaded.topology)
+    throw std::invalid_argument(format_diagnostics(loaded.errors, loaded.source));
+  return loaded;
+}
+
+Estimate met_probability(const Estimates& estimates, const std::string& name,
+                         const std::string& subject) {
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    if (o.name == name && o.subject == subject) return o.met_probability;
+  }
+  throw std::invalid_argument("no objective " + name + " of " + subject);
+}
+
+/// `a` has a 10 min outage once a year, and `b` a 20 min outage once in two years. `c` stays up,
+/// but fails half of its requests for 20 min once a year.
+const char* const kThreeServicesYaml = R"(components:
+  users: {kind: client}
+  a: {kind: node, failures: {f: {mttf: 1y, time_to_repair: 10min}}}
+  b: {kind: node, failures: {f: {mttf: 2y, time_to_repair: 20min}}}
+  c: {kind: node, capacity: 100/s, failures: {f: {mttf: 1y, time_to_repair: 20min, degraded: 25 %}}}
+groups:
+  ga: {policy: active_active, members: a}
+  gb: {policy: active_active, members: b}
+  gc: {policy: active_active, members: c}
+services:
+  a: {from: users, through: ga, objectives: {availability: 99.995 %}}
+  b: {from: users, through: gb, objectives: {rto: 15min}}
+  c: {from: users, through: gc, workload: {reads: 50/s}}
+objectives: {availability: 99.999 %, requests: 99.997 %, rto: 30min}
+)";
+
+TEST(Objectives, PerServiceProbabilitiesMatchThePoissonDistribution) {
+  const LoadResult loaded = load_or_throw(kThreeServicesYaml);
+  const System& system = loaded.topology->system();
+  Campaign campaign = default_campaign(*loaded.topology);
+  campaign.runs = 20'000;
+  const Estimates estimates = estimate(system, campaign, run_campaign(system, campaign));
+  const double at_most_two_outages = 2.5 * std::exp(-1.0);  // 99.995 % allows 26 min a year
+  expect_agrees(met_probability(estimates, "availability", "a"), at_most_two_outages,
+                "own availability", true);
+  expect_agrees(met_probability(estimates, "availability", "b"), std::exp(-0.5),
+                "that of the topology", true);
+  expect_agrees(met_probability(estimates, "availability", ""),
+                at_most_two_outages * std::exp(-0.5), "all at once", true);
+  expect_agrees(met_probability(estimates, "rto_s", "b"), std::exp(-0.5), "own rto", true);
+  expect_agrees(met_probability(estimates, "rto_s", ""), std::exp(-0.5), "rto of all", true);
+  expect_agrees(met_probability(estimates, "requests", "c"), 2.0 * std::exp(-1.0),
+                "16 min of requests", true);
+  EXPECT_EQ(met_probability(estimates, "requests", "").value,
+            met_probability(estimates, "requests", "c").value);
+  EXPECT_EQ(met_probability(estimates, "rto_s", "a").value, 1.0);
+  EXPECT_EQ(met_probability(estimates, "availability", "c").value, 1.0);
+  EXPECT_THROW(met_probability(estimates, "requests", "a"), std::invalid_argument);
+}
+
+TEST(Objectives, PerServiceResultsAreOmittedForOldSummaries) {
+  const LoadResult loaded = load_or_throw(kThreeServicesYaml);
+  const System& system = loaded.topology->system();
+  Campaign campaign = default_campaign(*loaded.topology);
+  campaign.runs = 64;
+  const RunsSummary current_summary = run_campaign(system, campaign).summary;
+  RunsSummary old_summary = current_summary;
+  for (ServiceSummary& service : old_summary.services) service.keyed_sums.erase(kViolatingRuns);
+  EXPECT_THROW(met_probability(estimate(system, campaign, old_summary), "availability", "a"),
+               std::invalid_argument);
+}
+
+/// Returns a redundant pair. Its unavailability, (mttr / mttf)², is too small for plain runs.
+std::string pair_yaml(const std::string& mode_keys) {
+  return fmt::format(R"(components:
+  users: {{kind: client}}
+  lb: {{kind: node, failures: {{f: {{mttf: 1e9y (1e8y..1e10y), mttr: 1s}}}}}}
+  n-[1..2]: {{kind: node, failures: {{f: {{{}}}}}}}
+groups: {{edge: {{policy: active_active, members: lb}}, g: {{policy: active_active, members: n-*}}}}
+services: {{app: {{from: users, through: [edge, g]}}}}
+)",
+                     mode_keys);
+}
+
+Campaign as_needed_campaign() {
+  Campaign campaign;
+  campaign.sampling = Sampling::as_needed;
+  return campaign;
+}
+
+TEST(QuickUncertainty, RangeOfARareOutageMatchesItsFormula) {
+  const LoadResult loaded = load_or_throw(pair_yaml("mttf: 4y (1y..16y), mttr: 1h (59min..61min)"));
+  const CampaignOutcome outcome =
+      run_campaign(loaded.topology->system(), as_needed_campaign(), {}, loaded.topology.get());
+  const ServiceUncertainty uncertainty =
+      propagate_uncertainty_quickly(loaded, as_needed_campaign(), outcome)
+          .value_or(InputUncertainty{})
+          .services.at(0);
+  // The 95th percentile of a symmetric triangular distribution on [-1, 1] is 1 - sqrt(0.1).
+  const double nominal = std::pow(kHour_s / (4 * kYear_s), 2);
+  const double p95_factor = std::pow(4.0, 2 * (1.0 - std::sqrt(0.1)));
+  // The Latin hypercube has 60 strata; at these percentiles one stratum spans a factor of 1.16.
+  EXPECT_NEAR(std::log(uncertainty.unavailability.p95 / nominal), std::log(p95_factor), 0.25);
+  EXPECT_NEAR(std::log(uncertainty.unavailability.p05 / nominal), -std::log(p95_factor), 0.25);
+  ASSERT_EQ(uncertainty.dominant_inputs.size(), 1U);
+  EXPECT_EQ(uncertainty.dominant_inputs[0], loaded.source.text().find("4y (1y"));
+}
+
+TEST(QuickUncertainty, ReturnsNothingIfASampleIsAnInvalidTopology) {
+  const LoadResult loaded = load_or_throw(R"(components:
+  users: {kind: client}
+  a: {kind: node, capacity: 100/s (30/s..200/s), failures: {f: {mttf: 1y, mttr: 1h}}}
+groups: {g: {policy: active_active, members: a}}
+services: {s: {from: users, through: g, serves_at_least: 90 %, workload: {reads: 50/s}}}
+)");
+  Campaign campaign;
+  campaign.runs = 64;
+  EXPECT_FALSE(propagate_uncertainty_quickly(loaded, campaign,
+                                             run_campaign(loaded.topology->system(), campaign)));
+}
+
+TEST(InputEffects, AreQuadraticForARedundantPair) {
+  const InputEffects sensitivity = measure_input_effects(
+      load_or_throw(pair_yaml("mttf: 1y, time_to_repair: lognormal(median=3h p95=9h)")),
+      as_needed_campaign());
+  ASSERT_EQ(sensitivity.effects.size(), 4U);
+  for (const InputEffect& effect : sensitivity.effects) {
+    const double ratio_when_doubled = effect.input.display_name() == "n-[1..2] f mttf" ? 0.25
+                                      : effect.input.path.ends_with("repair")          ? 4.0
+                                                                                       : 1.0;
+    EXPECT_NEAR(effect.downtime_ratios[1].value_or(0.0), ratio_when_doubled,
+                0.15 * ratio_when_doubled)
+        << effect.input.path;
+    EXPECT_NEAR(effect.downtime_ratios[0].value_or(0.0), 1.0 / ratio_when_doubled,
+                0.15 / ratio_when_doubled)
+        << effect.input.path;
+    EXPECT_EQ(effect.magnitude() > 0, &effect < &sensitivity.effects[2]);
+  }
+}
+
+std::string two_zone_yaml(const std::string& zone_keys, const std::string& db_keys = "") {
+  return fmt::format(R"(domains: {{"zone-[1..2]": {}}}
+components:
+  users: {{kind: client}}
+  web-[1..6]: {{kind: node, type: server, capacity: 200/s}}
+  db-[1..2]: {{kind: node, type: server}}
+types:
+  server: {{domain: {{spread: [zone-1, zone-2]}}, failures: {{f: {{mttf: 1y, mttr: 1h}}}}}}
+groups:
+  web: {{policy: active_active, members: web-*}}
+  db: {{policy: active_standby, members: db-*{}}}
+services: {{shop: {{from: users, through: [web, db], workload: {{reads: 850/s}}}}}}
+)",
+                     zone_keys, db_keys);
+}
+
+TEST(BlindSpots, DisappearWhenTheMissingFailuresAreModelled) {
+  const LoadResult perfect_zones = load_or_throw(two_zone_yaml("{}"));
+  EXPECT_EQ(find_blind_spots(*perfect_zones.topology).never_failing_components,
+            (std::vector<std::string>{"zone-1", "zone-2"}));
+  EXPECT_TRUE(find_blind_spots(*perfect_zones.topology).has_no_common_cause);
+  const LoadResult failing_zones = load_or_throw(two_zone_yaml("{part: zone}"));
+  const BlindSpots spots = find_blind_spots(*failing_zones.topology);
+  EXPECT_TRUE(spots.never_failing_components.empty() && !spots.has_no_common_cause);
+  ASSERT_EQ(spots.independent_groups.size(), 1U);
+  EXPECT_EQ(spots.independent_groups[0]->name, "db");
+  const LoadResult with_human_error = load_or_throw(
+      two_zone_yaml("{part: zone}", ", mistakes: {share: 1 %, strikes: all, takes: 1h}"));
+  EXPECT_TRUE(find_blind_spots(*with_human_error.topology).independent_groups.empty());
+}
+
+TEST(Shortfall, NamesTheFailureThatLeavesTheLeastCapacity) {
+  const CapacityShortfall shortfall =
+      find_shortfall(*load_or_throw(two_zone_yaml("{}")).topology, kYear_s)
+          .value_or(CapacityShortfall{});
+  EXPECT_EQ(shortfall.lost_component + ": " + shortfall.bottleneck.describe(),
+            "zone-1: 850/s against 600/s in 'web'");
+  const std::string within_capacity =
+      std::regex_replace(two_zone_yaml("{}"), std::regex("850/s"), "600/s");
+  EXPECT_FALSE(find_shortfall(*load_or_throw(within_capacity).topology, kYear_s));
+}
+
+TEST(Summary, IsShortAndTranslatedThroughoutTheLibrary) {
+  const std::regex english_words("\\b(the|of|in|and|down|year|with)\\b(?!-)");
+  for (const std::string& name : library_names()) {
+    const LoadResult loaded = load_topology_file(library_path(name));
+    const PreparedTopology& topology = *loaded.topology;
+    Campaign campaign = default_campaign(topology);
+    campaign.runs = 4;
+    campaign.horizon_s = kYear_s / 4;
+    const CampaignOutcome outcome = run_campaign(topology.system(), campaign);
+    const Estimates estimates = estimate(topology.system(), campaign, outcome);
+    const std::size_t service_count = topology.services.size();
+    for (const report::Language language : {report::Language::english, report::Language::korean}) {
+      const report::RunSummary summary =
+          report::make_summary({topology, campaign, outcome, estimates}, {language});
+      EXPECT_LE(1 + summary.lines.size(), 12 + (service_count > 1 ? 2 * service_count : 0)) << name;
+      for (const report::SummaryLine& line : summary.lines) {
+        EXPECT_FALSE(language == report::Language::korean &&
+                     std::regex_search(line.text, english_words))
+            << name << ": " << line.text;
+      }
+    }
+  }
+}
+
+}  // namespace
+}  // namespace nines::test::decision_support_test

@@ -1,0 +1,19 @@
+// Test helper: computes estimates from rare-event sampling alone, with no plain runs before it.
+#pragma once
+
+#include "studies/estimate/estimates.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/run/run_campaign.hpp"
+
+namespace nines::test {
+
+inline Estimates estimate_from_branches_only(const Topology& topology, const System& system,
+                                             Campaign campaign) {
+  campaign.sampling = Sampling::with_rare_events;
+  CampaignOutcome outcome;
+  outcome.warm_up = prepare_campaign(system, campaign);
+  add_branches(system, campaign, &topology, outcome);
+  return estimate(system, campaign, outcome);
+}
+
+}  // namespace nines::test

@@ -1,0 +1,101 @@
+// Tests error messages. Each invalid topology in bad/ has a .txt file with its exact message, and
+// applying a hint verbatim must fix the error.
+//
+// To accept new messages after reviewing them: NINES_ACCEPT=1 ctest -R BadTopology
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include <gtest/gtest.h>
+
+#include "tests/apply_hint.hpp"
+#include "tests/files.hpp"
+#include "tests/paths.hpp"
+#include "topologies/language/reader.hpp"
+#include "topologies/loading/load.hpp"
+#include "topologies/structure/graphviz.hpp"
+
+namespace nines::test::diagnostics_test {
+namespace {
+
+namespace fs = std::filesystem;
+
+const fs::path kBadFilesDir = source_path("tests/topologies/bad");
+
+class BadTopology : public testing::TestWithParam<std::string> {};
+
+TEST_P(BadTopology, ProducesTheExpectedMessage) {
+  const std::string name = GetParam();
+  const LoadResult loaded = load_topology(
+      name + ".yaml", file_contents(kBadFilesDir / (name + ".yaml")), kBadFilesDir.string());
+  EXPECT_FALSE(loaded.topology);
+  const std::string message = format_diagnostics(loaded.errors, loaded.source);
+  EXPECT_NE(message, "") << "refused without a word";
+  const fs::path expected = kBadFilesDir / (name + ".txt");
+  if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(expected, std::ios::binary) << message;
+  EXPECT_EQ(message, file_contents(expected));
+  // Drawing the partly parsed topology must work despite the errors.
+  if (loaded.draft) {
+    EXPECT_NE(format_dot(*loaded.draft, {}), "");
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Files, BadTopology, testing::ValuesIn(yaml_files(kBadFilesDir)),
+                         test_name);
+
+/// Returns true for hints that cannot be applied as one text replacement.
+bool needs_manual_edit(const std::string& hint) {
+  for (const char* const prefix : {
+           "write ranges of components, like ",  // nines cannot tell which components are identical
+           "save the file in ",                  // needs an editor setting
+           "the path is relative to ",           // a file is missing
+           "the kind belongs to the component",  // needs edits in several maps
+           "make a group of it: ",               // needs a new group and an edit of the path
+           "make a group for each size, ",       // needs the members split into several groups
+       }) {
+    if (hint.starts_with(prefix)) return true;
+  }
+  return false;
+}
+
+TEST(Hints, FixTheErrorWhenAppliedVerbatim) {
+  const Validator read = [](const std::string& text) {
+    return load_topology("typed.yaml", text, kBadFilesDir.string()).errors;
+  };
+  std::size_t checked = 0;
+  for (const std::string& name : yaml_files(kBadFilesDir)) {
+    const LoadResult loaded = load_topology_file((kBadFilesDir / (name + ".yaml")).string());
+    for (const Diagnostic& diagnostic : loaded.errors) {
+      if (diagnostic.hint.empty() || needs_manual_edit(diagnostic.hint)) continue;
+      ++checked;
+      EXPECT_EQ(check_hint(loaded.source, diagnostic, read), "")
+          << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
+    }
+  }
+  EXPECT_GT(checked, 200U);
+}
+
+TEST(HugeFile, IsRejectedBeforeItIsRead) {
+  const fs::path path = fs::path(testing::TempDir()) / "nines-huge.yaml";
+  {
+    std::ofstream file(path, std::ios::binary);
+    file.seekp(200'000'000 - 1);  // creates a sparse file of 200 MB
+    file.put('\n');
+  }
+  const LoadResult loaded = load_topology_file(path.string());
+  fs::remove(path);
+  ASSERT_EQ(loaded.errors.size(), 1u);
+  EXPECT_EQ(loaded.errors[0].message, "the file has 200000000 bytes; at most 67108864 are read");
+}
+
+TEST(MissingFile, ErrorHasThePathAndTheSystemMessage) {
+  try {
+    load_topology_file("/no/such/file.yaml");
+    FAIL();
+  } catch (const std::runtime_error& error) {
+    EXPECT_STREQ(error.what(), "/no/such/file.yaml: No such file or directory");
+  }
+}
+
+}  // namespace
+}  // namespace nines::test::diagnostics_test

@@ -1,0 +1,210 @@
+// Tests the `source` citations of input values, and the catalogue of parts.
+#include <fstream>
+#include <map>
+#include <regex>
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "tests/files.hpp"
+#include "tests/paths.hpp"
+#include "topologies/document/parts.hpp"
+#include "topologies/document/write.hpp"
+#include "topologies/loading/what_if.hpp"
+
+namespace nines::test::sources_test {
+namespace {
+
+using CitationsByInput = std::map<std::string, std::string>;
+
+LoadResult load_with_sections(const std::string& sections) {
+  return load_topology(
+      "test.yaml",
+      "nines: 1\n" + sections +
+          "\n  users: {kind: client}\ngroups: {g: {policy: active_active, members: [a, b]}}\n"
+          "services: {app: {from: users, through: g}}\nobjectives: {availability: 99 %}\n",
+      "");
+}
+
+CitationsByInput citations_of(const LoadResult& loaded) {
+  CitationsByInput all;
+  EXPECT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
+  if (!loaded.topology) return all;
+  for (const InputValue& input : loaded.topology->resolved->inputs_in_use())
+    all[input.display_name()] = input.citation;
+  return all;
+}
+
+const char* const kTypedYaml = R"(source: round
+types:
+  server:
+    capacity: 10/s
+    failures:
+      disk: {mttf: 6y, mttr: 12h, source: "Tickets, 2025"}
+      fan: {mttf: 9y, mttr: 1h, source: {mttf: "Data sheet: 1.000h (1..2) a"}}
+components:
+  a: {kind: node, type: server, capacity: none}
+  b: {kind: node, type: server, capacity: none, failures: {disk: {mttf: 3y}}})";
+
+TEST(Citation, AppliesToSiblingAndNestedValues) {
+  const LoadResult loaded = load_with_sections(kTypedYaml);
+  EXPECT_EQ(citations_of(loaded),
+            (CitationsByInput{{"server disk mttf", "Tickets, 2025"},
+                              {"server disk mttr", "Tickets, 2025"},
+                              {"server fan mttf", "Data sheet: 1.000h (1..2) a"},
+                              {"server fan mttr", "round"},
+                              {"b disk mttf", "round"}}));
+  EXPECT_TRUE(loaded.warnings.empty());
+}
+
+TEST(Citation, SurvivesWritingAndDoesNotAffectTheHash) {
+  const LoadResult loaded = load_with_sections(kTypedYaml);
+  const LoadResult reloaded = load_topology("test.yaml", write_yaml(*loaded.topology, {}), "");
+  CitationsByInput written = citations_of(reloaded);
+  EXPECT_EQ(written["a disk mttf"], "Tickets, 2025");
+  EXPECT_EQ(written["b disk mttf"], "round");
+  EXPECT_EQ(written["b disk mttr"], "Tickets, 2025");
+  EXPECT_EQ(written["b fan mttf"], "Data sheet: 1.000h (1..2) a");
+  const LoadResult other =
+      load_with_sections(std::regex_replace(kTypedYaml, std::regex("Tickets"), "Logs"));
+  EXPECT_EQ(other.topology->input_hash, loaded.topology->input_hash);
+  EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
+}
+
+TEST(Citation, IsDroppedWhenTheValueIsOverridden) {
+  for (const auto& [path, name] :
+       CitationsByInput{{"types.server.failures.disk.mttr=1h", "server disk mttr"},
+                        {"a.failures.disk.mttr=1h", "a disk mttr"}}) {
+    const CitationsByInput sources =
+        citations_of(apply_what_if(load_with_sections(kTypedYaml), {{path}, {}}).loaded);
+    ASSERT_TRUE(sources.contains(name)) << path;
+    EXPECT_EQ(sources.at(name), "");
+  }
+}
+
+TEST(Citation, SurvivesTheRemovalOfAnotherComponent) {
+  const CitationsByInput sources =
+      citations_of(apply_what_if(load_with_sections(kTypedYaml), {{}, {"a"}}).loaded);
+  EXPECT_EQ(sources.size(), 4U);
+  EXPECT_EQ(sources.at("b disk mttr"), "Tickets, 2025");
+}
+
+TEST(Citation, ForAMissingKeyGivesAWarning) {
+  const LoadResult loaded = load_with_sections(
+      "components:\n  a: {kind: node}\n  b: {kind: node, failures: {f: {mttf: 1y, mttr: 1h, "
+      "source: {mtff: x}}}}");
+  ASSERT_EQ(loaded.warnings.size(), 1U);
+  EXPECT_EQ(loaded.warnings[0].message, "'source' names 'mtff', which is not beside it");
+  EXPECT_EQ(loaded.warnings[0].hint, "did you mean 'mttf'?");
+}
+
+TEST(Citation, KeyIsAnOrdinaryNameInATable) {
+  const LoadResult loaded = load_with_sections(
+      "components:\n  a: {kind: node}\n  b: {kind: node, failures: {source: {mttf: 1y, mttr: "
+      "1h}}}");
+  EXPECT_EQ(citations_of(loaded), (CitationsByInput{{"b source mttf", ""}, {"b source mttr", ""}}));
+}
+
+TEST(CataloguePart, IsOverriddenByTypeAndComponent) {
+  const LoadResult loaded = load_with_sections(
+      "types: {t: {part: server-x86, failures: {hardware: {mttr: 2h}}}}\ncomponents:\n"
+      "  a: {kind: node, part: server-x86}\n  b: {kind: node, type: t, failures: {hardware: "
+      "{effect: hang}}}");
+  const CitationsByInput sources = citations_of(loaded);
+  ASSERT_EQ(sources.size(), 3U);
+  EXPECT_EQ(sources.at("t hardware mttr"), "");
+  EXPECT_TRUE(sources.at("server-x86 hardware mttf").starts_with("measured: Birke"));
+  const Settings& mode = loaded.topology->components[1].failure_modes()[0].settings;
+  EXPECT_DOUBLE_EQ(mode.distribution("mttf")->mean(), 3.8 * kYear_s);
+  EXPECT_EQ(mode.distribution("mttr")->mean(), 7200.0);
+  EXPECT_EQ(mode.text("effect"), "hang");
+  EXPECT_EQ(loaded.topology->input_ranges.size(), 2U);  // a and b share one uncertain MTTF
+  const LoadResult reloaded = load_topology("test.yaml", write_yaml(*loaded.topology, {}), "");
+  EXPECT_EQ(citations_of(reloaded).at("a hardware mttf"), sources.at("server-x86 hardware mttf"));
+  EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
+}
+
+TEST(CataloguePart, ValuesCanBeOverriddenByPath) {
+  const LoadResult loaded = load_with_sections(
+      "types: {t: {part: ssd}}\ncomponents:\n  a: {kind: node, type: t}\n  b: {kind: node, type: "
+      "t}");
+  const LoadResult other = apply_what_if(loaded, {{"types.t.failures.disk.mttf=10d"}, {}}).loaded;
+  ASSERT_TRUE(other.topology) << format_diagnostics(other.errors, other.source);
+  EXPECT_EQ(other.topology->components[1].failure_modes()[0].settings.distribution("mttf")->mean(),
+            864000.0);
+  // `part` cannot be set through a pattern: the component would keep its old part's modes too
+  EXPECT_FALSE(apply_what_if(loaded, {{"a*.part=rack"}, {}}).loaded.topology);
+}
+
+TEST(CataloguePart, ErrorsPointIntoTheUsersFile) {
+  const LoadResult loaded = load_with_sections(
+      "components:\n  a: {kind: node}\n  b: {kind: node, part: ssd, failures: {disk: {strike: "
+      "{mode: x}}}}\n"
+      "  c: {kind: node, part: server-x68}");
+  ASSERT_FALSE(loaded.errors.empty());
+  for (const Diagnostic& error : loaded.errors)
+    EXPECT_LT(error.span.end, loaded.source.text().size()) << error.message;
+  EXPECT_NE(format_diagnostics(loaded.errors, loaded.source).find("did you mean 'server-x86'?"),
+            std::string::npos);
+}
+
+TEST(Catalogue, EveryValueHasASourceAndARange) {
+  EXPECT_GE(catalogue_entries().size(), 30U);
+  const std::regex citation_pattern(
+      "(measured|stated by the maker|surveyed|derived): .*\\b(19|20)[0-9]{2}\\b.*");
+  for (const CatalogueEntry& entry : catalogue_entries()) {
+    const LoadResult loaded = load_with_sections(
+        fmt::format("domains: {{d: {{part: {0}}}}}\nlinks: {{l: {{between: [users, a], part: "
+                    "{0}}}, m: {{between: [users, b]}}}}\ncomponents:\n"
+                    "  a: {{kind: node, part: {0}}}\n  b: {{kind: node, domain: d}}",
+                    entry.name));
+    ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
+    EXPECT_EQ(loaded.topology->input_ranges.size(), entry.inputs.size()) << entry.name;
+    for (const InputValue& input : entry.inputs) {
+      const bool is_repair = input.path.ends_with("mttr") || input.path.ends_with("time_to_repair");
+      EXPECT_TRUE(std::regex_match(input.citation, citation_pattern) ||
+                  (is_repair && input.is_guess()))
+          << input.path;
+    }
+  }
+}
+
+/// To regenerate the page: NINES_ACCEPT=1 topologies_tests --gtest_filter=Docs.*
+TEST(Docs, PartsPageIsUpToDate) {
+  std::string list =
+      "# The catalogue of parts\n\n`part: NAME` gives a component, a link or a domain these "
+      "figures, each with its range of doubt.\n"
+      "`nines sources --parts` prints their "
+      "[sources](../guides/sources.md#how-far-to-trust-the-catalogue).\n\n"
+      "| name | part | failure | repair |\n|---|---|---|---|\n";
+  for (const CatalogueEntry& entry : catalogue_entries()) {
+    list += fmt::format("| `{}` | {} |", entry.name, entry.description);
+    for (const InputValue& input : entry.inputs) {
+      list += fmt::format(" `{}: {}`{} |", input.parameter->key, input.text,
+                          input.is_guess() ? ", round" : "");
+    }
+    list += "\n";
+  }
+  const std::string page = source_path("docs/reference/parts.md");
+  if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(page) << list;
+  EXPECT_EQ(file_contents(page), list);
+}
+
+TEST(Library, EveryValueHasASourceOrIsMarkedAsAGuess) {
+  std::size_t cited_count = 0;
+  for (const std::string& name : library_names()) {
+    const LoadResult loaded = load_topology_file(library_path(name));
+    ASSERT_TRUE(loaded.topology && loaded.topology->resolved->unused_source_warnings.empty())
+        << name;
+    const std::vector<InputValue> inputs = loaded.topology->resolved->inputs_in_use();
+    EXPECT_FALSE(inputs.empty()) << name;
+    for (const InputValue& input : inputs) {
+      EXPECT_FALSE(input.citation.empty()) << name << ": " << input.path;
+      cited_count += input.has_real_source() ? 1 : 0;
+    }
+  }
+  EXPECT_GE(cited_count, 90U);
+}
+
+}  // namespace
+}  // namespace nines::test::sources_test

@@ -1,0 +1,72 @@
+#include "topologies/compiling/maintenance.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "models/mechanisms/maintenance.hpp"
+
+namespace nines {
+
+void prepare_maintenance(CompiledComponent& component,
+                         const std::vector<const PlannedWork*>& entries,
+                         std::vector<SignalId>& usable, ModelBuilder& model) {
+  const auto propagation_delay_s = [](const PlannedWork* work) {
+    return work->settings.number("clients_follow");
+  };
+  prepare_maintenance(
+      component, propagation_delay_s(std::ranges::max(entries, {}, propagation_delay_s)), model);
+  usable.push_back(component.in_service);
+  for (const PlannedWork* const work : entries) {
+    prepare_release(component, work->name, work->settings, usable, model);
+    prepare_resize(component, work->name, work->settings, model);
+    prepare_stale_endpoints(component, work->name, work->settings, model);
+  }
+}
+
+CompiledGroup& reporting_group(const PlannedWork& work, System& system) {
+  if (work.group) return system.groups[*work.group];
+  const bool is_name_taken = std::ranges::count(system.groups, work.name, &CompiledGroup::name) > 0;
+  CompiledGroup& group = system.groups.emplace_back();
+  group.name = is_name_taken ? work.name + " on " + work.target_names() : work.name;
+  group.is_target_list = true;
+  for (const std::vector<std::size_t>& member : work.members) {
+    const CompiledComponent& component = system.components[member.front()];
+    group.members.push_back({&component, nullptr, component.usable});
+  }
+  return group;
+}
+
+std::optional<RollbackTimers> compile_maintenance(const PlannedWork& work, const Topology& topology,
+                                                  System& system, ModelBuilder& model) {
+  std::map<const CompiledComponent*, MaintainedComponent> memberships;
+  std::vector<std::vector<MaintainedComponent>> members;
+  // in order of first appearance in the shards
+  std::vector<const CompiledComponent*> ordered_components;
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const auto& shard = topology.groups[g].shard;
+    if (work.group && *work.group != g - (shard ? shard->index : 0)) continue;
+    for (const CompiledGroup::Member& member : system.groups[g].members) {
+      const auto [entry, is_new] =
+          memberships.try_emplace(member.component, MaintainedComponent{member.component, {}});
+      if (is_new) ordered_components.push_back(member.component);
+      entry->second.memberships.emplace_back(&system.groups[g], &member);
+    }
+  }
+  if (work.group) {
+    for (const CompiledComponent* component : ordered_components)
+      members.push_back({memberships.at(component)});
+    return compile_maintenance(work.name, system.groups[*work.group], members, work.settings,
+                               topology.offered_per_s(*work.group), model);
+  }
+  for (const std::vector<std::size_t>& member : work.members) {
+    members.emplace_back();
+    for (const std::size_t c : member) {
+      members.back().push_back(
+          {&system.components[c], memberships[&system.components[c]].memberships});
+    }
+  }
+  return compile_maintenance(work.name, reporting_group(work, system), members, work.settings, 0.0,
+                             model);
+}
+
+}  // namespace nines

@@ -1,0 +1,24 @@
+// Compiles maintenance and deployments (the `work` section) for components and groups.
+#pragma once
+
+#include <vector>
+
+#include "models/mechanisms/release.hpp"
+#include "topologies/compiling/compile.hpp"
+
+namespace nines {
+
+/// Adds the cells and signals that `component` needs for all its maintenance `entries`. Call this
+/// before building its `usable` gate: it appends inputs for that gate to `usable`.
+void prepare_maintenance(CompiledComponent& component,
+                         const std::vector<const PlannedWork*>& entries,
+                         std::vector<SignalId>& usable, ModelBuilder& model);
+
+/// Returns the group under which `work` is reported. Creates one unless `work` targets a group.
+CompiledGroup& reporting_group(const PlannedWork& work, System& system);
+
+/// Compiles one entry of `work`. Returns its rollback timers if it may be a bad release.
+std::optional<RollbackTimers> compile_maintenance(const PlannedWork& work, const Topology& topology,
+                                                  System& system, ModelBuilder& model);
+
+}  // namespace nines

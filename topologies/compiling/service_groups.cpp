@@ -1,0 +1,60 @@
+#include "topologies/compiling/service_groups.hpp"
+
+#include <set>
+
+namespace nines {
+namespace {
+
+/// Returns the groups on the paths of `service`, and the groups that it depends on transitively.
+std::vector<std::size_t> groups_used_by(const Topology& topology, const TopologyService& service) {
+  std::vector<EntityRef> pending;
+  const auto add = [&](const std::vector<AnyOfDependency>& clauses) {
+    for (const AnyOfDependency& clause : clauses)
+      pending.insert(pending.end(), clause.begin(), clause.end());
+  };
+  for (const std::size_t g : service.groups()) pending.push_back({true, g});
+  add(service.dependencies);
+  std::set<EntityRef> visited;
+  while (!pending.empty()) {
+    const EntityRef ref = pending.back();
+    pending.pop_back();
+    if (!visited.insert(ref).second) continue;
+    if (ref.is_group) {
+      const TopologyGroup& group = topology.groups[ref.index];
+      pending.insert(pending.end(), group.members.begin(), group.members.end());
+      add(group.dependencies);
+      if (group.shard && group.shard->index + 1 < group.shard->shard_count)
+        pending.push_back({true, ref.index + 1});
+    } else {
+      const TopologyComponent& component = topology.components[ref.index];
+      for (const std::size_t host : component.hosts) pending.push_back({false, host});
+      add(component.dependencies);
+    }
+  }
+  std::vector<std::size_t> groups;
+  for (const EntityRef ref : visited) {
+    if (ref.is_group) groups.push_back(ref.index);
+  }
+  return groups;
+}
+
+}  // namespace
+
+void set_service_groups(const Topology& topology, System& system) {
+  auto movable = std::make_shared<std::vector<const CompiledComponent*>>();
+  for (const CompiledComponent& component : system.components) {
+    if (!component.placed_on.empty() || component.is_present != kNone<SignalId>)
+      movable->push_back(&component);
+  }
+  const bool any_group_has_measures =
+      std::ranges::any_of(system.groups, &CompiledGroup::has_measures);
+  auto config = topology.services.begin();
+  for (CompiledService& service : system.services) {
+    service.movable_components = movable;
+    if (service.parent) continue;
+    if (any_group_has_measures) service.groups = groups_used_by(topology, *config);
+    ++config;
+  }
+}
+
+}  // namespace nines

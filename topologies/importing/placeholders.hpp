@@ -1,0 +1,19 @@
+// Detects unexpanded template placeholders, which show that a file is not yet a configuration.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "topologies/importing/haproxy_lexer.hpp"
+
+namespace nines {
+
+/// True if a name, address or number looks like a template placeholder: "{{ip}}", "<%=", "@IP@",
+/// "__IP__", "<ip>", "${IP}", "$(ip)", "%(ip)s", "%IP%", "{ip}".
+bool is_placeholder(std::string_view token);
+
+/// Finds unmistakable template syntax in a line: "{{ ip }}", "{% for", "<%= ip %>", "%%IP%%".
+std::optional<SourceSpan> find_placeholder(const std::string& text, const ConfigLine& line);
+
+}  // namespace nines

@@ -1,0 +1,590 @@
+#include "topologies/language/distribution_parser.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "engine/random/arithmetic.hpp"
+#include "engine/random/composed.hpp"
+#include "models/mechanisms/profile.hpp"
+#include "topologies/language/diagnostic.hpp"
+#include "topologies/language/quantity.hpp"
+#include "topologies/language/response_delays.hpp"
+#include "topologies/language/samples_file.hpp"
+#include "topologies/language/unit_spelling.hpp"
+
+namespace nines {
+namespace {
+
+constexpr std::size_t kMaxDistributionDepth = 8;
+constexpr std::size_t kMaxArguments = 1'000'000;
+constexpr std::string_view kDistributionHint =
+    "write 4h, exponential(mean=90d) or lognormal(median=3h p95=9h)";
+
+struct DistributionArgument {
+  std::string_view key;  ///< empty for a positional argument
+  std::string_view value;
+  std::size_t offset = 0;  ///< start of the argument, including its key
+  std::size_t value_offset = 0;
+};
+
+struct DistributionException {
+  DistributionError error;
+};
+
+/// Recursive-descent parser for one distribution. Throws `DistributionException` on an error.
+class DistributionParser {
+ public:
+  DistributionParser(std::string_view full_text, const FileReader& read_file)
+      : text_(full_text), read_file_(read_file) {}
+
+  const std::string& crew() const { return crew_; }
+
+  DistributionPtr parse(std::size_t begin, std::size_t end, std::size_t depth) {
+    while (begin < end && text_[begin] == ' ') ++begin;
+    while (end > begin && text_[end - 1] == ' ') --end;
+    const std::string_view text = text_.substr(begin, end - begin);
+    if (depth > kMaxDistributionDepth) fail(begin, text.size(), "laws nested too deeply", {});
+    if (text == "never") return never();
+    const std::size_t open = text.find('(');
+    if (open == std::string_view::npos) return parse_constant(begin, text);
+
+    current_name_ = std::string(text.substr(0, open));
+    const bool is_known = std::ranges::any_of(
+        distribution_syntaxes(),
+        [&](const DistributionSyntax& syntax) { return syntax.name == current_name_; });
+    if (!is_known || current_name_ == "never") {
+      if (number_prefix_length(current_name_) > 0) {
+        fail(begin, text.size(), "", std::string(kDistributionHint));
+      }
+      std::vector<std::string> names;
+      for (const DistributionSyntax& syntax : distribution_syntaxes())
+        names.emplace_back(syntax.name);
+      fail(begin, open, fmt::format("'{}' is no distribution", current_name_),
+           suggestion_for(current_name_, names));
+    }
+    if (text.back() != ')') {
+      const auto missing = std::ranges::count(text, '(') - std::ranges::count(text, ')');
+      if (missing <= 0)
+        fail(begin, text.size(), fmt::format("text behind the law '{}'", current_name_), {});
+      fail(begin, text.size(), fmt::format("'{}(' is not closed", current_name_),
+           fmt::format("write {}{}", text, std::string(static_cast<std::size_t>(missing), ')')));
+    }
+    const std::string name = current_name_;
+    const auto arguments = split_arguments(begin + open + 1, end - 1);
+    return parse_call(name, arguments, {begin, text.size()}, depth);
+  }
+
+ private:
+  struct CallExtent {
+    std::size_t begin;
+    std::size_t length;
+  };
+
+  [[noreturn]] void fail(std::size_t offset, std::size_t length, std::string message,
+                         std::string hint) const {
+    throw DistributionException{{offset, length, std::move(message), std::move(hint)}};
+  }
+
+  DistributionPtr parse_constant(std::size_t begin, std::string_view text) const {
+    const ParseResult<double> parsed = parse_quantity(text, Dimension::duration);
+    if (!parsed.value) {
+      const bool is_number = number_prefix_length(text) > 0;
+      fail(begin, text.size(), "", is_number ? parsed.hint : std::string(kDistributionHint));
+    }
+    if (*parsed.value < 0) {
+      fail(begin, text.size(), fmt::format("{} is negative; expected 0s or more", text), {});
+    }
+    return deterministic(*parsed.value);
+  }
+
+  std::vector<DistributionArgument> split_arguments(std::size_t begin, std::size_t end) const {
+    std::vector<DistributionArgument> arguments;
+    std::size_t i = begin;
+    while (i < end) {
+      if (text_[i] == ' ') {
+        ++i;
+        continue;
+      }
+      const std::size_t start = i;
+      std::size_t equals = std::string_view::npos;
+      int depth = 0;
+      for (; i < end && (depth > 0 || text_[i] != ' '); ++i) {
+        if (text_[i] == '(') ++depth;
+        if (text_[i] == ')') --depth;
+        if (text_[i] == '=' && depth == 0 && equals == std::string_view::npos) equals = i;
+        const auto has_digit_at = [&](std::size_t pos) {
+          return pos < end && is_digit(text_[pos]);
+        };
+        if (text_[i] == ',' && depth == 0 && !(has_digit_at(i - 1) && has_digit_at(i + 1))) {
+          fail(0, text_.size(), "a comma between arguments; expected a space",
+               "write " + text_without_commas());
+        }
+      }
+      DistributionArgument argument;
+      argument.offset = start;
+      argument.value_offset = equals == std::string_view::npos ? start : equals + 1;
+      if (equals != std::string_view::npos) argument.key = text_.substr(start, equals - start);
+      argument.value = text_.substr(argument.value_offset, i - argument.value_offset);
+      if (arguments.size() >= kMaxArguments) fail(start, 1, "too many arguments", {});
+      arguments.push_back(argument);
+    }
+    return arguments;
+  }
+
+  std::string text_without_commas() const {
+    std::string text;
+    for (const char c : text_) {
+      const char next = c == ',' ? ' ' : c;
+      if (next != ' ' || !text.ends_with(' ')) text += next;
+    }
+    return text;
+  }
+
+  std::string current_example() const {
+    for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+      if (syntax.name == current_name_) return std::string(syntax.example);
+    }
+    return {};
+  }
+
+  double parse_duration(const DistributionArgument& a, bool may_be_zero) const {
+    const ParseResult<double> parsed = parse_quantity(a.value, Dimension::duration);
+    if (!parsed.value) {
+      fail(a.value_offset, a.value.size(),
+           fmt::format("\"{}\"; expected {}", a.value, parsed.expected), parsed.hint);
+    }
+    if (*parsed.value < 0 || (!may_be_zero && *parsed.value == 0)) {
+      fail(a.value_offset, a.value.size(),
+           fmt::format("\"{}\"; expected a duration above 0", a.value), {});
+    }
+    return *parsed.value;
+  }
+
+  double parse_positive(const DistributionArgument& a) const {
+    const ParseResult<double> parsed = parse_number(a.value);
+    if (!parsed.value || !(*parsed.value > 0)) {
+      fail(a.value_offset, a.value.size(),
+           fmt::format("\"{}\"; expected {}", a.value,
+                       parsed.value ? "a number above 0" : parsed.expected),
+           parsed.hint);
+    }
+    return *parsed.value;
+  }
+
+  const DistributionArgument* find_argument(const std::vector<DistributionArgument>& arguments,
+                                            std::string_view key) const {
+    for (const DistributionArgument& a : arguments) {
+      if (a.key == key) return &a;
+    }
+    return nullptr;
+  }
+
+  /// Fails unless the keys of `arguments` are exactly one of `key_sets`.
+  void require_key_set(const std::vector<DistributionArgument>& arguments,
+                       const std::vector<std::vector<std::string_view>>& key_sets,
+                       CallExtent call) const {
+    for (const DistributionArgument& a : arguments) {
+      if (!a.key.empty() && find_argument(arguments, a.key) != &a) {
+        fail(a.offset, a.key.size(), fmt::format("'{}' is given twice", a.key), {});
+      }
+    }
+    for (const auto& set : key_sets) {
+      if (set.size() == arguments.size() && std::ranges::all_of(set, [&](std::string_view key) {
+            return find_argument(arguments, key) != nullptr;
+          })) {
+        return;
+      }
+    }
+    std::string accepted;
+    for (const auto& set : key_sets) {
+      std::string keys;
+      for (const std::string_view key : set) {
+        keys += fmt::format("{}{}", keys.empty() ? "" : " and ", key);
+      }
+      accepted += fmt::format("{}{}", accepted.empty() ? "" : ", or ", keys);
+    }
+    fail(call.begin, call.length, fmt::format("'{}' takes {}", current_name_, accepted),
+         "write " + current_example());
+  }
+
+  std::vector<MixtureTerm> parse_mixture_parts(const std::vector<DistributionArgument>& arguments,
+                                               CallExtent call, bool values_are_means,
+                                               std::size_t depth) {
+    std::vector<MixtureTerm> parts;
+    double total = 0.0;
+    const std::string name = current_name_;
+    for (const DistributionArgument& a : arguments) {
+      const ParseResult<double> weight = parse_quantity(a.key, Dimension::fraction);
+      if (!weight.value || !(*weight.value > 0) || *weight.value > 1.0) {
+        fail(call.begin, call.length, "expected percentages, each with '=' and a law",
+             "write " + current_example());
+      }
+      total += *weight.value;
+      DistributionPtr distribution =
+          values_are_means ? exponential(parse_duration(a, false))
+                           : parse(a.value_offset, a.value_offset + a.value.size(), depth + 1);
+      current_name_ = name;
+      parts.push_back({*weight.value, std::move(distribution)});
+    }
+    if (parts.size() < 2) {
+      fail(call.begin, call.length, fmt::format("'{}' takes two parts or more", current_name_),
+           "write " + current_example());
+    }
+    if (std::fabs(total - 1.0) > 1e-9) {
+      fail(call.begin, call.length,
+           fmt::format("the percentages add up to {:.6g} %; expected 100 %", total * 100.0),
+           "write " + current_example());
+    }
+    return parts;
+  }
+
+  DistributionPtr parse_empirical(const std::vector<DistributionArgument>& arguments,
+                                  CallExtent call) const {
+    std::vector<double> values;
+    const DistributionArgument* file = find_argument(arguments, "file");
+    if (file == nullptr) {
+      for (const DistributionArgument& a : arguments) values.push_back(parse_duration(a, true));
+    } else {
+      require_key_set(arguments, {{"file"}}, call);
+      std::string error;
+      const auto content = read_file_ ? read_file_(std::string(file->value), error) : std::nullopt;
+      if (!content) {
+        fail(file->value_offset, file->value.size(),
+             fmt::format("cannot read '{}': {}", file->value, error),
+             "the path is relative to the topology's");
+      }
+      DurationSamples parsed = parse_samples(*content);
+      if (!parsed.error.empty()) {
+        fail(file->value_offset, file->value.size(),
+             fmt::format("{}, {}", file->value, parsed.error), parsed.hint);
+      }
+      values = std::move(parsed.values_s);
+    }
+    if (values.empty() || *std::ranges::max_element(values) <= 0) {
+      fail(call.begin, call.length, "an empirical law needs samples above 0", {});
+    }
+    return empirical(std::move(values));
+  }
+
+  DistributionPtr parse_nested(const DistributionArgument& a, std::size_t depth) {
+    const std::string name = current_name_;
+    DistributionPtr distribution =
+        parse(a.value_offset, a.value_offset + a.value.size(), depth + 1);
+    current_name_ = name;
+    return distribution;
+  }
+
+  /// Formats the current call with the argument `first` moved to the front, for use in a hint.
+  std::string format_with_first(const std::vector<DistributionArgument>& arguments,
+                                const DistributionArgument& first) const {
+    const auto text = [](const DistributionArgument& a) {
+      return fmt::format("{}={}", a.key, a.value);
+    };
+    std::string joined_arguments = text(first);
+    for (const DistributionArgument& a : arguments) {
+      if (&a != &first) joined_arguments += " " + text(a);
+    }
+    return fmt::format("{}({})", current_name_, joined_arguments);
+  }
+
+  /// Parses `hours(mon-fri@08:00-18:00=15min else=1h)`. Where periods overlap, the first wins.
+  DistributionPtr parse_hours_call(const std::vector<DistributionArgument>& arguments,
+                                   CallExtent call, std::size_t depth) {
+    constexpr std::uint8_t kUnassigned = 255;
+    std::vector<WeeklyPeriod> parts;
+    std::vector<std::uint8_t> part_by_minute(kMinutesPerWeek, kUnassigned);
+    for (const DistributionArgument& a : arguments) {
+      const std::string key(a.key);
+      const std::size_t at_sign = key.find('@');
+      const bool is_else = key == "else";
+      const std::string when = at_sign == std::string::npos ? key : key.substr(at_sign + 1);
+      const auto hours_of_day = is_else ? HourRange{} : parse_hours(when);
+      const auto days = at_sign != std::string::npos ? parse_days(key.substr(0, at_sign))
+                        : hours_of_day               ? DayRange{}
+                                                     : parse_days(key);
+      if (!days || (!hours_of_day && at_sign != std::string::npos)) {
+        fail(call.begin, call.length, "expected hours, each with '=' and a law",
+             "write " + current_example());
+      }
+      bool covers_a_minute = false;
+      for_each_minute(hours_of_day.value_or(HourRange{}), *days, [&](std::size_t minute) {
+        if (part_by_minute[minute] != kUnassigned) return;
+        part_by_minute[minute] = static_cast<std::uint8_t>(parts.size());
+        covers_a_minute = true;
+      });
+      if (!covers_a_minute) {
+        fail(call.begin, call.length, fmt::format("'{}' never holds: others come before it", key),
+             "write " + format_with_first(arguments, a));
+      }
+      parts.push_back({key, parse_nested(a, depth)});
+    }
+    if (std::ranges::count(part_by_minute, kUnassigned) > 0) {
+      fail(call.begin, call.length, "'hours' leaves some hours of the week out",
+           "write " + current_example());
+    }
+    return by_time_of_week(std::move(parts), std::move(part_by_minute));
+  }
+
+  DistributionPtr parse_sum(const std::vector<DistributionArgument>& arguments, CallExtent call,
+                            std::size_t depth) {
+    std::vector<DistributionPtr> parts;
+    for (const DistributionArgument& a : arguments) {
+      if (!a.key.empty()) fail(a.offset, a.key.size(), "'sum' takes laws without names", {});
+      parts.push_back(parse_nested(a, depth));
+    }
+    if (parts.size() < 2) {
+      fail(call.begin, call.length, "'sum' takes two laws or more", "write " + current_example());
+    }
+    return sum_of(std::move(parts));
+  }
+
+  /// Parses `by(ops 20min)`: stores the crew in `crew_`, and returns the duration of its work.
+  DistributionPtr parse_crew_call(const std::vector<DistributionArgument>& arguments,
+                                  CallExtent call, std::size_t depth) {
+    if (depth > 0) {
+      fail(call.begin, call.length, "'by' stands alone: it is no part of another law",
+           "write " + current_example());
+    }
+    if (arguments.size() != 2 || !arguments[0].key.empty() || !arguments[1].key.empty()) {
+      fail(call.begin, call.length, "'by' takes the name of a crew and a law",
+           "write " + current_example());
+    }
+    crew_ = arguments[0].value;
+    return parse_nested(arguments[1], depth);
+  }
+
+  /// Fails if an argument is repeated or is not in `allowed_keys`.
+  void require_known_keys(const std::vector<DistributionArgument>& arguments,
+                          const std::vector<std::string_view>& allowed_keys,
+                          CallExtent call) const {
+    for (const DistributionArgument& a : arguments) {
+      if (std::ranges::count(allowed_keys, a.key) == 1 && find_argument(arguments, a.key) == &a) {
+        continue;
+      }
+      fail(call.begin, call.length,
+           fmt::format("'{}' takes {}, each once", current_name_, fmt::join(allowed_keys, ", ")),
+           "write " + current_example());
+    }
+  }
+
+  DistributionPtr parse_alert(const std::vector<DistributionArgument>& arguments,
+                              CallExtent call) const {
+    require_known_keys(arguments, {"for", "scrape", "evaluation", "group_wait"}, call);
+    AlertTiming rule;
+    const auto read_duration = [&](std::string_view key, double& value, bool may_be_zero) {
+      if (const DistributionArgument* a = find_argument(arguments, key))
+        value = parse_duration(*a, may_be_zero);
+    };
+    read_duration("for", rule.for_duration_s, true);
+    read_duration("scrape", rule.scrape_interval_s, false);
+    read_duration("evaluation", rule.evaluation_interval_s, false);
+    read_duration("group_wait", rule.group_wait_s, true);
+    if (!can_fire(rule)) {
+      const DistributionArgument& scrape = *find_argument(arguments, "scrape");
+      fail(scrape.value_offset, scrape.value.size(),
+           "an alert on samples that come more than 5min apart never holds for so long",
+           "write 1min");
+    }
+    return make_alert_delay(rule);
+  }
+
+  DistributionPtr parse_on_call(const std::vector<DistributionArgument>& arguments, CallExtent call,
+                                std::size_t depth) {
+    require_known_keys(arguments, {"answers", "misses", "after", "levels", "else"}, call);
+    const DistributionArgument* const answers = find_argument(arguments, "answers");
+    const DistributionArgument* const misses = find_argument(arguments, "misses");
+    const DistributionArgument* const after = find_argument(arguments, "after");
+    const DistributionArgument* const levels = find_argument(arguments, "levels");
+    const DistributionArgument* const otherwise = find_argument(arguments, "else");
+    if (answers == nullptr || (misses != nullptr && (after == nullptr || otherwise == nullptr))) {
+      fail(call.begin, call.length, "'on_call' takes answers and, with misses, after and else",
+           "write " + current_example());
+    }
+    EscalationPolicy policy;
+    policy.answer_time = parse_nested(*answers, depth);
+    if (misses == nullptr) return policy.answer_time;
+    const ParseResult<double> probability = parse_quantity(misses->value, Dimension::fraction);
+    if (!probability.value || !(*probability.value >= 0) || !(*probability.value < 1)) {
+      fail(misses->value_offset, misses->value.size(), "expected a percentage below 100 %", {});
+    }
+    policy.miss_probability = *probability.value;
+    policy.escalate_after_s = parse_duration(*after, false);
+    const double count = levels == nullptr ? 1.0 : parse_positive(*levels);
+    if (count != std::floor(count) || count > 100) {
+      fail(levels->value_offset, levels->value.size(), "expected a whole number up to 100", {});
+    }
+    policy.levels = static_cast<int>(count);
+    policy.fallback_time = parse_nested(*otherwise, depth);
+    return make_on_call_delay(policy);
+  }
+
+  DistributionPtr parse_call(const std::string& name,
+                             const std::vector<DistributionArgument>& arguments, CallExtent call,
+                             std::size_t depth) {
+    const auto duration_of = [&](std::string_view key) {
+      return parse_duration(*find_argument(arguments, key), false);
+    };
+    const auto number_of = [&](std::string_view key) {
+      return parse_positive(*find_argument(arguments, key));
+    };
+    const auto require_positional = [&](std::size_t count) {
+      const bool is_valid = arguments.size() == count &&
+                            std::ranges::all_of(arguments, [](const DistributionArgument& a) {
+                              return a.key.empty();
+                            });
+      if (!is_valid) {
+        fail(call.begin, call.length,
+             fmt::format("'{}' takes {} values without names", name, count),
+             "write " + current_example());
+      }
+    };
+    if (name == "exponential") {
+      require_key_set(arguments, {{"mean"}}, call);
+      return exponential(duration_of("mean"));
+    }
+    if (name == "weibull") {
+      require_key_set(arguments, {{"shape", "mean"}, {"shape", "scale"}}, call);
+      const double shape = number_of("shape");
+      if (shape < 0.05 || shape > 1000) {
+        fail(call.begin, call.length, "a shape outside 0.05 … 1000", {});
+      }
+      return weibull(shape, find_argument(arguments, "scale") != nullptr
+                                ? duration_of("scale")
+                                : duration_of("mean") / std::tgamma(1.0 + 1.0 / shape));
+    }
+    if (name == "lognormal") {
+      require_key_set(arguments, {{"median", "p95"}, {"mean", "cv"}, {"median", "sigma"}}, call);
+      if (find_argument(arguments, "p95") != nullptr) {
+        const double spread = std::log(duration_of("p95") / duration_of("median"));
+        if (!(spread > 0)) {
+          fail(call.begin, call.length, "p95 must be longer than the median", {});
+        }
+        return lognormal(duration_of("median"), spread / arithmetic::normal_quantile(0.95));
+      }
+      if (find_argument(arguments, "cv") != nullptr) {
+        const double variance = std::log1p(number_of("cv") * number_of("cv"));
+        return lognormal(duration_of("mean") * std::exp(-0.5 * variance), std::sqrt(variance));
+      }
+      return lognormal(duration_of("median"), number_of("sigma"));
+    }
+    if (name == "gamma") {
+      require_key_set(arguments, {{"mean", "cv"}, {"shape", "scale"}}, call);
+      if (find_argument(arguments, "cv") == nullptr)
+        return gamma_distribution(number_of("shape"), duration_of("scale"));
+      const double shape = 1.0 / (number_of("cv") * number_of("cv"));
+      return gamma_distribution(shape, duration_of("mean") / shape);
+    }
+    if (name == "erlang") {
+      require_key_set(arguments, {{"k", "mean"}}, call);
+      const double k = number_of("k");
+      if (k != std::floor(k)) fail(call.begin, call.length, "k must be a whole number", {});
+      return gamma_distribution(k, duration_of("mean") / k);
+    }
+    if (name == "deterministic") {
+      require_positional(1);
+      return deterministic(parse_duration(arguments[0], true));
+    }
+    if (name == "uniform") {
+      require_positional(2);
+      const double low = parse_duration(arguments[0], true);
+      const double high = parse_duration(arguments[1], true);
+      if (!(low < high)) fail(call.begin, call.length, "the first time must be shorter", {});
+      return uniform(low, high);
+    }
+    if (name == "triangular") {
+      require_positional(3);
+      const double low = parse_duration(arguments[0], true);
+      const double mode = parse_duration(arguments[1], true);
+      const double high = parse_duration(arguments[2], true);
+      if (!(low <= mode && mode <= high && low < high)) {
+        fail(call.begin, call.length, "the three times must rise: low, mode, high", {});
+      }
+      return triangular(low, mode, high);
+    }
+    if (name == "shifted") {
+      require_positional(2);
+      const double delay_s = parse_duration(arguments[0], true);
+      return shifted(delay_s, parse(arguments[1].offset,
+                                    arguments[1].offset + arguments[1].value.size(), depth + 1));
+    }
+    if (name == "hours") return parse_hours_call(arguments, call, depth);
+    if (name == "sum") return parse_sum(arguments, call, depth);
+    if (name == "inspection") {
+      require_key_set(arguments, {{"every"}}, call);
+      return until_next_window(duration_of("every"));
+    }
+    if (name == "alert") return parse_alert(arguments, call);
+    if (name == "on_call") return parse_on_call(arguments, call, depth);
+    if (name == "by") return parse_crew_call(arguments, call, depth);
+    if (name == "hyperexponential")
+      return mixture(parse_mixture_parts(arguments, call, true, depth));
+    if (name == "mixture") return mixture(parse_mixture_parts(arguments, call, false, depth));
+    return parse_empirical(arguments, call);
+  }
+
+  std::string_view text_;
+  std::string crew_;
+  const FileReader& read_file_;
+  std::string current_name_;  ///< the distribution being parsed, for error messages
+};
+
+}  // namespace
+
+std::string strip_crew(const std::string& distribution) {
+  const std::size_t begin = distribution.find_first_not_of(' ', distribution.find(' '));
+  const std::size_t end = distribution.rfind(')');
+  const bool is_valid = distribution.starts_with("by(") && begin < end && end != std::string::npos;
+  return is_valid ? distribution.substr(begin, end - begin) : distribution;
+}
+
+const std::vector<DistributionSyntax>& distribution_syntaxes() {
+  static const std::vector<DistributionSyntax> syntaxes{
+      {"exponential", "exponential(mean=90d)", "Without memory."},
+      {"weibull", "weibull(shape=1.3 mean=4y)",
+       "Wear-out above shape 1, infant mortality below; `scale` in place of `mean`."},
+      {"lognormal", "lognormal(median=4h p95=24h)",
+       "Repairs by people; also `mean` and `cv`, or `median` and `sigma`."},
+      {"gamma", "gamma(mean=2h cv=0.5)", "Also `shape` and `scale`."},
+      {"erlang", "erlang(k=3 mean=1h)", "The sum of k exponential stages."},
+      {"deterministic", "deterministic(30s)", "Always the same; 30s alone means that."},
+      {"uniform", "uniform(1s 3s)", "Any time between two, equally likely."},
+      {"triangular", "triangular(1h 2h 6h)", "Least, most likely, most."},
+      {"shifted", "shifted(1h exponential(mean=2h))", "Later by a fixed time."},
+      {"hyperexponential", "hyperexponential(90%=5min 10%=6h)", "One of several exponentials."},
+      {"mixture", "mixture(90%=2min 10%=lognormal(mean=6h cv=1))", "One of several laws."},
+      {"sum", "sum(alert(for=5min) on_call(answers=5min) 20min)", "One after the other."},
+      {"hours", "hours(mon-fri@08:00-18:00=15min else=1h)",
+       "By the hour at which the time begins; days, hours or both."},
+      {"inspection", "inspection(every=30d)",
+       "Until the next test, drill or visit: for what nobody notices before."},
+      {"alert", "alert(for=5min)",
+       "Until Prometheus and Alertmanager have sent an alert; also `scrape`, `evaluation` and "
+       "`group_wait`."},
+      {"on_call", "on_call(answers=5min misses=20% after=30min levels=2 else=8h)",
+       "Until somebody answers: a level that misses the call hands on after a while."},
+      {"by", "by(ops 20min)",
+       "What somebody of a crew does, from the moment at which they begin. The crew must first "
+       "hear of it, answer and be free."},
+      {"empirical", "empirical(file=disks.csv)",
+       "One of the durations in a file, one a line, each with its unit."},
+      {"never", "never", "It does not happen."},
+  };
+  return syntaxes;
+}
+
+ParsedDistribution parse_distribution(std::string_view text, const FileReader& read_file) {
+  ParsedDistribution result;
+  try {
+    DistributionParser parser(text, read_file);
+    result.distribution = parser.parse(0, text.size(), 0);
+    result.crew = parser.crew();
+  } catch (const DistributionException& failure) {
+    result.error = failure.error;
+  }
+  return result;
+}
+
+}  // namespace nines

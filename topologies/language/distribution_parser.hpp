@@ -1,0 +1,45 @@
+// Parses the language's notation for distributions, such as "weibull(shape=1.3 mean=4y)".
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/random/distribution.hpp"
+
+namespace nines {
+
+/// A parse error. `offset` and `length` locate it in the text of the distribution.
+struct DistributionError {
+  std::size_t offset = 0;
+  std::size_t length = 0;
+  std::string message;
+  std::string hint;
+};
+
+/// Returns the contents of the file `name`, or sets `error` and returns nullopt.
+using FileReader =
+    std::function<std::optional<std::string>(const std::string& name, std::string& error)>;
+
+struct ParsedDistribution {
+  DistributionPtr distribution;  ///< null on error
+  DistributionError error;
+  std::string crew = {};  ///< the crew named in `by(…)`, if any
+};
+
+ParsedDistribution parse_distribution(std::string_view text, const FileReader& read_file);
+
+/// Turns "by(ops 20min)" into "20min". Returns any other distribution unchanged.
+std::string strip_crew(const std::string& distribution);
+
+/// Documents one distribution for error messages, the JSON Schema and the manual.
+struct DistributionSyntax {
+  std::string_view name;
+  std::string_view example;
+  std::string_view help;
+};
+const std::vector<DistributionSyntax>& distribution_syntaxes();
+
+}  // namespace nines

@@ -1,0 +1,19 @@
+// Parses the file of durations behind an empirical distribution: "empirical(file=repairs.csv)".
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace nines {
+
+struct DurationSamples {
+  std::vector<double> values_s;
+  std::string error;  ///< says which line is wrong and why; empty on success
+  std::string hint;
+};
+
+/// Parses one duration per line, or a single row of durations. In a table, reads the first column,
+/// or else the only column that has durations. The header may give the unit.
+DurationSamples parse_samples(const std::string& content);
+
+}  // namespace nines

@@ -1,0 +1,245 @@
+#include "topologies/layout/edge_routing.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "engine/base/lists.hpp"
+#include "topologies/layout/rows.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kLaneSpacing = 16.0;   // between arrows that bypass rows on the left
+constexpr double kCardClearance = 8.0;  // between a card and an edge routed around it
+constexpr double kStreamOffset = 10.0;  // separates a stream from a parallel link
+
+bool segment_crosses_box(const Box& box, Point a, Point b) {
+  double t_enter = 0.0;
+  double t_exit = 1.0;
+  const auto clip = [&](double start, double delta, double low, double high) {
+    if (delta == 0) {
+      if (start <= low || start >= high) t_exit = -1.0;
+      return;
+    }
+    t_enter = std::max(t_enter, std::min((low - start) / delta, (high - start) / delta));
+    t_exit = std::min(t_exit, std::max((low - start) / delta, (high - start) / delta));
+  };
+  clip(a.x, b.x - a.x, box.x, box.right());
+  clip(a.y, b.y - a.y, box.y, box.bottom());
+  return t_enter < t_exit;
+}
+
+/// Routes the arrows between rows. An arrow that skips rows runs in a lane left of the table.
+class ArrowRouter {
+ public:
+  explicit ArrowRouter(TableLayout& layout) : layout_(layout) {}
+
+  void add_from_row(std::size_t from, std::size_t to) {
+    if (from == to) return;
+    const Box& a = layout_.rows[from].box;
+    const Box& b = layout_.rows[to].box;
+    if (to == from + 1) return add({{layout_.aisle_x, a.bottom()}, {layout_.aisle_x, b.y}});
+    const double start_y = a.centre().y + kCardClearance;
+    add_via_lane({{a.x, start_y}}, from, to);
+  }
+
+  void add_from_card(std::size_t card, std::size_t to) {
+    const TableLayout::Card& from = layout_.cards[card];
+    const double x = from.box.centre().x;
+    const Box& b = layout_.rows[to].box;
+    if (to + 1 == from.row) return add({{x, from.box.y}, {x, b.bottom()}});
+    const double below = layout_.rows[from.row].box.bottom() + kCardClearance;
+    const Point start{x, from.box.bottom()};
+    if (to != from.row + 1) return add_via_lane({start, {x, below}}, from.row, to);
+    // Detour through the aisle to avoid crossing the column headers.
+    if (b.y - below < kColumnHeaderHeight || x == layout_.aisle_x) return add({start, {x, b.y}});
+    add({start, {x, below}, {layout_.aisle_x, below}, {layout_.aisle_x, b.y}});
+  }
+
+ private:
+  void add(const Polyline& route) { add_unique(layout_.flow_arrows, route); }
+
+  void add_via_lane(Polyline route, std::size_t from, std::size_t to) {
+    // Arrows from the same row share a lane.
+    const auto lane =
+        lane_by_source_row_.try_emplace(from, lane_by_source_row_.size()).first->second;
+    const double x = -kLaneSpacing * static_cast<double>(lane % 4 + 1);
+    const Box& target = layout_.rows[to].box;
+    const double end_y = target.centre().y - kCardClearance;
+    append(route, Polyline{{x, route.back().y}, {x, end_y}, {target.x, end_y}});
+    add(route);
+  }
+
+  TableLayout& layout_;
+  std::map<std::size_t, std::size_t> lane_by_source_row_;
+};
+
+using LinksByEndpoints =
+    std::map<std::pair<std::size_t, std::size_t>, std::vector<TableLayout::Edge*>>;
+
+/// Returns the links between two sides if they form a full mesh of two or more links, else none.
+std::vector<TableLayout::Edge*> full_mesh_links(const LinksByEndpoints& links,
+                                                const std::vector<std::size_t>& side_a,
+                                                const std::vector<std::size_t>& side_b) {
+  std::vector<TableLayout::Edge*> mesh;
+  for (const std::size_t a : side_a) {
+    for (const std::size_t b : side_b) {
+      const auto it = links.find(std::minmax(a, b));
+      if (it == links.end()) return {};
+      append(mesh, it->second);
+    }
+  }
+  return mesh.size() > 1 ? mesh : std::vector<TableLayout::Edge*>{};
+}
+
+bool mark_implied(const std::vector<TableLayout::Edge*>& edges) {
+  for (TableLayout::Edge* const edge : edges) edge->is_implied = true;
+  return !edges.empty();
+}
+
+/// Hides the links of each device that connects exactly its domain's servers. True if it hid any.
+bool hide_links_within_domains(const Topology& topology, const LinksByEndpoints& links) {
+  std::map<std::size_t, std::vector<std::size_t>> servers;
+  const std::vector<TopologyComponent>& components = topology.components;
+  for (std::size_t c = 0; c < components.size(); ++c) {
+    if (components[c].is_network_node() &&
+        !components[c].has_network_role(NetworkRole::forwarder) && !components[c].domains.empty())
+      servers[components[c].domains.front()].push_back(c);
+  }
+  bool any_hidden = false;
+  for (std::size_t c = 0; c < components.size(); ++c) {
+    if (!components[c].has_network_role(NetworkRole::forwarder) || components[c].domains.empty())
+      continue;
+    const std::vector<std::size_t>& domain_servers = servers[components[c].domains.front()];
+    const auto leaves_domain = [&](const auto& link) {
+      const auto [a, b] = link.first;
+      const TopologyComponent& other = components[a == c ? b : a];
+      return (a == c || b == c) && other.has_network_role(NetworkRole::end_point) &&
+             !contains(domain_servers, a == c ? b : a);
+    };
+    if (std::ranges::none_of(links, leaves_domain))
+      any_hidden = mark_implied(full_mesh_links(links, {c}, domain_servers)) || any_hidden;
+  }
+  return any_hidden;
+}
+
+/// Edge bundling: one arrow replaces a full mesh of links from a row or a card to a group.
+void bundle_links(TableLayout& layout, const LinksByEndpoints& links, ArrowRouter& arrows) {
+  for (std::size_t to = 0; to < layout.rows.size(); ++to) {
+    const TableLayout::Row& target = layout.rows[to];
+    if (!target.group) continue;
+    for (std::size_t from = 0; from < to; ++from) {
+      if (layout.rows[from].group &&
+          mark_implied(full_mesh_links(links, layout.rows[from].components, target.components)))
+        arrows.add_from_row(from, to);
+    }
+    for (std::size_t card = 0; card < layout.cards.size(); ++card) {
+      const TableLayout::Card& from = layout.cards[card];
+      if (!layout.rows[from.row].group &&
+          mark_implied(full_mesh_links(links, from.components, target.components)))
+        arrows.add_from_card(card, to);
+    }
+  }
+}
+
+enum class HopFilter : unsigned char { all, between_groups };
+
+void add_hop_arrows(const TableLayout& layout, const Topology& topology, HopFilter filter,
+                    ArrowRouter& arrows) {
+  std::map<std::size_t, std::size_t> row_by_group;
+  for (std::size_t r = 0; r < layout.rows.size(); ++r) {
+    if (const auto group = layout.rows[r].group) row_by_group[*group] = r;
+  }
+  for (const RequestHop& hop : list_request_hops(topology)) {
+    const std::size_t to = row_by_group.at(outermost_group(topology, hop.to_group));
+    if (hop.from.is_group) {
+      arrows.add_from_row(row_by_group.at(outermost_group(topology, hop.from.index)), to);
+    } else if (const auto card = layout.card_by_component[hop.from.index];
+               card && filter == HopFilter::all) {
+      arrows.add_from_card(*card, to);
+    }
+  }
+}
+
+}  // namespace
+
+Polyline route_edge(const TableLayout& layout, std::size_t from_card, std::size_t to_card) {
+  if (from_card == to_card) return {};
+  const Box& a = layout.cards[from_card].box;
+  const Box& b = layout.cards[to_card].box;
+  const auto is_unobstructed = [&](const Polyline& route) {
+    for (std::size_t c = 0; c < layout.cards.size(); ++c) {
+      if (c != from_card && c != to_card &&
+          segment_crosses_box(layout.cards[c].box, route[0], route[1]))
+        return false;
+    }
+    return true;
+  };
+  if (a.y > b.y || (a.y == b.y && a.x > b.x)) {
+    Polyline route = route_edge(layout, to_card, from_card);
+    std::ranges::reverse(route);
+    return route;
+  }
+  const double below = a.bottom() + kCardClearance;
+  const Point start{a.centre().x, a.bottom()};
+  if (b.y < a.bottom()) {
+    const bool rightwards = a.x < b.x;
+    Polyline horizontal{{rightwards ? a.right() : a.x, a.centre().y},
+                        {rightwards ? b.x : b.right(), b.centre().y}};
+    if (is_unobstructed(horizontal)) return horizontal;
+    return {start, {start.x, below}, {b.centre().x, below}, {b.centre().x, b.bottom()}};
+  }
+  // Column names are on the left, so an edge from above crosses the header on the right.
+  const double header_y = layout.columns.empty() ? 0.0 : layout.columns.front().box.y;
+  const bool crosses_headers = a.bottom() < header_y && header_y < b.y;
+  const double right = b.right() - 2 * kCardClearance;
+  if (crosses_headers && b.y - header_y < 4 * kColumnHeaderHeight &&
+      is_unobstructed({{right, header_y}, {right, b.y}}))
+    return {start, {right, header_y}, {right, b.y}};
+  Polyline straight{start, {b.centre().x, b.y}};
+  if (is_unobstructed(straight)) return straight;
+  const double detour_x = b.right() + kCardClearance;
+  return {start,
+          {start.x, below},
+          {detour_x, below},
+          {detour_x, b.centre().y},
+          {b.right(), b.centre().y}};
+}
+
+void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
+                            std::vector<Connection> connections) {
+  for (Connection& connection : connections) layout.edges.push_back({std::move(connection), {}});
+  LinksByEndpoints links;
+  for (TableLayout::Edge& edge : layout.edges) {
+    if (edge.connection.kind == Connection::Kind::link)
+      links[std::minmax(edge.connection.from, edge.connection.to)].push_back(&edge);
+  }
+  ArrowRouter arrows(layout);
+  if (links.empty()) add_hop_arrows(layout, topology, HopFilter::all, arrows);
+  if (hide_links_within_domains(topology, links))
+    add_hop_arrows(layout, topology, HopFilter::between_groups, arrows);
+  bundle_links(layout, links, arrows);
+  std::map<std::pair<std::size_t, std::size_t>, Polyline> routes;
+  std::set<std::tuple<Connection::Kind, std::size_t, std::size_t>> drawn;
+  for (TableLayout::Edge& edge : layout.edges) {
+    const std::size_t from = layout.card_by_component[edge.connection.from].value_or(0);
+    const std::size_t to = layout.card_by_component[edge.connection.to].value_or(0);
+    const auto [entry, is_new] = routes.try_emplace({from, to});
+    if (is_new) entry->second = route_edge(layout, from, to);
+    edge.route = entry->second;
+    const bool is_horizontal = edge.route.size() == 2 && edge.route[0].y == edge.route[1].y;
+    const bool is_stream = edge.connection.kind == Connection::Kind::replication;
+    if (is_stream && is_horizontal &&
+        links.contains(std::minmax(edge.connection.from, edge.connection.to))) {
+      for (Point& point : edge.route) point.y -= kStreamOffset;
+    }
+    // Hide the replication streams of shards, which would connect every pair of members.
+    const bool is_shard_stream = is_stream && layout.rows[layout.cards[to].row].group &&
+                                 topology.groups[*layout.rows[layout.cards[to].row].group].shard;
+    edge.is_implied =
+        edge.is_implied || is_shard_stream || !drawn.emplace(edge.connection.kind, from, to).second;
+  }
+}
+
+}  // namespace nines

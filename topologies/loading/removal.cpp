@@ -1,0 +1,328 @@
+#include "topologies/loading/removal.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "models/catalogue/catalogue.hpp"
+#include "topologies/document/document.hpp"
+#include "topologies/document/names.hpp"
+
+namespace nines {
+namespace {
+
+using NameSet = std::set<std::string>;
+
+/// Returns the label of an entry for messages, e.g. "web-2" or "group 'web'".
+std::string entry_label(const Parameter& section, const std::string& name) {
+  if (name.empty()) return "a " + section.schema->name;
+  return section.key == "components" ? name : fmt::format("{} '{}'", section.schema->name, name);
+}
+
+/// Adds to `names` the text of a scalar, or of all scalars in a list. `node` may be null.
+void collect_scalars(const YamlValue* node, NameSet& names) {
+  if (node == nullptr) return;
+  if (node->kind == YamlValue::Kind::scalar) names.insert(node->text);
+  for (const YamlValue& item : node->items) collect_scalars(&item, names);
+}
+
+bool can_refer_to(const Parameter& parameter, const Parameter& section) {
+  const auto mentions = [&](const std::string& noun) {
+    return parameter.refers_to.find(noun) != std::string::npos;
+  };
+  const bool holds_components = section.key == "components" || section.key == "links";
+  return mentions(section.schema->name) ||
+         (holds_components && (mentions("component") || mentions("client") || mentions("member")));
+}
+
+class EntryRemover {
+ public:
+  explicit EntryRemover(YamlValue& root) : root_(root) {}
+
+  void request_removal(const LocatedName& name, Diagnostics& errors) {
+    std::vector<std::string> all_names;
+    const std::size_t count_before = requested_.size();
+    for_each_section([&](const Parameter& section, YamlValue& node) {
+      for (const auto& [key, value] : node.entries) {
+        const std::string qualified_name = section.key + "." + key.text;
+        all_names.push_back(key.text);
+        if (matches_pattern(name.name, key.text) || matches_pattern(name.name, qualified_name) ||
+            (section.key == "domains" && matches_pattern(name.name, "domain:" + key.text))) {
+          requested_.push_back(qualified_name);
+        }
+      }
+    });
+    if (requested_.size() == count_before) {
+      errors.add_error(name.span, fmt::format("nothing is called '{}'", name.name),
+                       suggestion_for(name.name, all_names));
+    } else if (requested_.size() > count_before + 1 && name.name.find('*') == std::string::npos) {
+      errors.add_error(name.span, fmt::format("'{}' is the name of several things", name.name),
+                       fmt::format("one of: {}, {}", requested_[count_before], requested_.back()));
+    }
+  }
+
+  std::vector<std::string> remove_all() {
+    to_remove_.insert(requested_.begin(), requested_.end());
+    explicit_removals_ = to_remove_;
+    for (std::size_t count_before = 0;
+         count_before != removed_labels_.size() + to_remove_.size();) {
+      count_before = removed_labels_.size() + to_remove_.size();
+      for_each_section(
+          [&](const Parameter& section, YamlValue& node) { sweep_section(section, node); });
+      queue_orphaned_members();
+      is_removed_cache_.clear();
+    }
+    std::erase_if(root_.entries, [](const MapEntry& section) {
+      return section.value.kind != YamlValue::Kind::scalar && section.value.entries.empty() &&
+             section.value.items.empty();
+    });
+    return removed_labels_;
+  }
+
+ private:
+  /// What happens to a key, or to the entry that contains it, when names in its value are removed.
+  enum class RemovalEffect : unsigned char { keep, drop_key, remove_entry };
+
+  void for_each_section(const std::function<void(const Parameter&, YamlValue&)>& visit) {
+    for (auto& [key, node] : root_.entries) {
+      if (key.text == kSourceKey) continue;
+      const Parameter& section = *find_parameter(document_schema(), key.text);
+      if (section.type == ValueType::table || section.type == ValueType::list) visit(section, node);
+    }
+  }
+
+  void sweep_section(const Parameter& section, YamlValue& node) {
+    const auto try_remove = [&](const std::string& name, YamlValue& map) {
+      const std::string qualified_name = section.key + "." + name;
+      if (!to_remove_.contains(qualified_name) &&
+          prune_map(map, *section.schema, true) == RemovalEffect::keep)
+        return false;
+      removed_labels_.push_back(entry_label(section, name));
+      removed_.insert(qualified_name);
+      if (explicit_removals_.contains(qualified_name))
+        collect_scalars(map.find("members"), orphan_candidates_);
+      return true;
+    };
+    // Decide first and erase afterwards, because `try_remove` matches patterns against the entries.
+    std::set<const YamlValue*> removed_maps;
+    for (auto& [key, map] : node.entries) {
+      if (try_remove(key.text, map)) removed_maps.insert(&map);
+    }
+    for (YamlValue& map : node.items) {
+      if (try_remove("", map)) removed_maps.insert(&map);
+    }
+    std::erase_if(node.entries,
+                  [&](const MapEntry& entry) { return removed_maps.contains(&entry.value); });
+    std::erase_if(node.items, [&](const YamlValue& map) { return removed_maps.contains(&map); });
+  }
+
+  void queue_orphaned_members() {
+    NameSet grouped_members;
+    const YamlValue* const groups = root_.find("groups");
+    for (const auto& [key, group] : groups->entries)
+      collect_scalars(group.find("members"), grouped_members);
+    for (const std::string& name : std::exchange(orphan_candidates_, {})) {
+      if (grouped_members.contains(name)) continue;
+      for (const char* section : {"components.", "groups."})
+        to_remove_.insert(section + name), explicit_removals_.insert(section + name);
+    }
+  }
+
+  /// Returns true if `reference`, which may be a pattern or "domain:x", matches a removed entry and
+  /// no remaining one.
+  bool is_removed(const std::string& reference, const Parameter& p) {
+    if (reference.starts_with("domain:"))
+      return removed_.contains("domains." + reference.substr(7));
+    // Cache the answer for this pass, because thousands of components may share one pattern.
+    const auto [cached, inserted] = is_removed_cache_.try_emplace({reference, &p}, false);
+    if (!inserted) return cached->second;
+    bool any_removed = false;
+    bool any_left = false;
+    for_each_section([&](const Parameter& section, const YamlValue& node) {
+      if (!can_refer_to(p, section)) return;
+      const std::string pattern = section.key + "." + reference;
+      const bool is_pattern = reference.find('*') != std::string::npos;
+      any_removed = any_removed || removed_.contains(pattern) ||
+                    (is_pattern && std::ranges::any_of(removed_, [&](auto& name) {
+                       return matches_pattern(pattern, name);
+                     }));
+      any_left =
+          any_left || (is_pattern && std::ranges::any_of(node.entries, [&](const MapEntry& entry) {
+                         return matches_pattern(reference, entry.key.text) &&
+                                !removed_.contains(section.key + "." + entry.key.text);
+                       }));
+    });
+    return cached->second = any_removed && !any_left;
+  }
+
+  /// Drops removed entries from a name, a list of names or a path. Returns false if none remains.
+  bool prune_names(YamlValue& names, const Parameter& p) {
+    if (names.kind == YamlValue::Kind::scalar) return !is_removed(names.text, p);
+    if (names.kind == YamlValue::Kind::map) return prune_names(names.entries.front().value, p);
+    std::vector<YamlValue> kept;
+    for (YamlValue& item : names.items) {
+      if (prune_names(item, p)) kept.push_back(std::move(item));
+    }
+    names.items = std::move(kept);
+    return !names.items.empty();
+  }
+
+  /// Returns true if `path` cannot avoid a group that was removed because it lost all its members.
+  bool is_path_broken(const YamlValue& path) const {
+    if (path.kind == YamlValue::Kind::scalar) {
+      return removed_.contains("groups." + path.text) &&
+             !explicit_removals_.contains("groups." + path.text);
+    }
+    const auto is_broken = [&](const YamlValue& step) { return is_path_broken(step); };
+    if (const YamlValue* const any = path.find("any"))
+      return std::ranges::all_of(any->items, is_broken);
+    return std::ranges::any_of(path.entries.empty() ? path.items : path.entries.front().value.items,
+                               is_broken);
+  }
+
+  /// Drops the removed members' items from per-member lists such as weights, votes and priorities.
+  void drop_member_values(YamlValue& map, const MapSchema& schema,
+                          const std::vector<bool>& is_kept) const {
+    for (auto& [key, value] : map.entries) {
+      const Parameter* const p = find_parameter(schema, key.text);
+      if (p != nullptr && p->schema) drop_member_values(value, *p->schema, is_kept);
+      if (p == nullptr || p->type != ValueType::numbers || value.items.size() != is_kept.size())
+        continue;
+      for (std::size_t m = is_kept.size(); m-- > 0;) {
+        if (!is_kept[m]) value.items.erase(value.items.begin() + static_cast<std::ptrdiff_t>(m));
+      }
+    }
+  }
+
+  RemovalEffect prune_map(YamlValue& map, const MapSchema& schema, bool is_entry) {
+    if (const YamlValue* const members = map.find("members");
+        members != nullptr && &schema == group_schema_) {
+      std::vector<bool> is_kept;
+      for (const YamlValue& member : members->items)
+        is_kept.push_back(!is_removed(member.text, *find_parameter(schema, "members")));
+      drop_member_values(map, schema, is_kept);
+    }
+    for (std::size_t i = 0; i < map.entries.size(); ++i) {
+      const Parameter* const p = find_declaration(map, schema, map.entries[i].key.text);
+      const RemovalEffect effect =
+          p == nullptr ? RemovalEffect::keep : prune_value(map.entries[i].value, *p, is_entry);
+      if (effect == RemovalEffect::keep) continue;
+      if (effect == RemovalEffect::remove_entry || p->is_required) return effect;
+      map.entries.erase(map.entries.begin() + static_cast<std::ptrdiff_t>(i--));
+    }
+    return RemovalEffect::keep;
+  }
+
+  RemovalEffect prune_value(YamlValue& value, const Parameter& p, bool in_entry) {
+    if (p.type == ValueType::distribution && value.text.starts_with("by(")) {
+      const std::size_t begin = value.text.find_first_not_of(' ', 3);
+      const std::string crew = value.text.substr(begin, value.text.find(' ', begin) - begin);
+      if (removed_.contains("crews." + crew)) value.text = strip_crew(value.text);
+    } else if (p.type == ValueType::table) {
+      for (auto& [name, entry] : value.entries) prune_map(entry, *p.schema, false);
+    } else if (p.schema && value.kind == YamlValue::Kind::map) {
+      const RemovalEffect effect = prune_map(value, *p.schema, false);
+      return effect == RemovalEffect::keep && p.type == ValueType::choice && value.entries.empty()
+                 ? RemovalEffect::drop_key
+                 : effect;
+    }
+    if (p.type != ValueType::names && p.type != ValueType::tagged_names) return RemovalEffect::keep;
+    if (p.refers_to == "group" && p.type == ValueType::tagged_names && is_path_broken(value))
+      return RemovalEffect::remove_entry;
+    const std::size_t count_before = value.items.size();
+    const bool any_left = prune_names(value, p);
+    // An entry is removed if it loses any name of a `needs_all` key, or all of a `needs_one` key.
+    static const NameSet needs_all{"domain", "in", "needs", "between", "to", "from"};
+    static const NameSet needs_one{"needs_any", "hosts", "members", "through", "reads", "writes"};
+    const bool lost_any = !any_left || value.items.size() < count_before;
+    if ((in_entry && lost_any && needs_all.contains(p.key)) ||
+        (!any_left && needs_one.contains(p.key))) {
+      return RemovalEffect::remove_entry;
+    }
+    return any_left ? RemovalEffect::keep : RemovalEffect::drop_key;
+  }
+
+  /// Returns the declaration of `key`, or null. For a group, looks in the schema of its policy.
+  const Parameter* find_declaration(const YamlValue& map, const MapSchema& schema,
+                                    const std::string& key) const {
+    const YamlValue* const policy_name = &schema == group_schema_ ? map.find("policy") : nullptr;
+    const Policy* const policy = policy_name != nullptr ? find_policy(policy_name->text) : nullptr;
+    return find_parameter(policy != nullptr ? policy->schema : schema, key);
+  }
+
+  YamlValue& root_;
+  const MapSchema* group_schema_ = find_parameter(document_schema(), "groups")->schema.get();
+  // Entry names are qualified with their section, e.g. "groups.web".
+  std::vector<std::string> requested_;
+  NameSet explicit_removals_;  ///< requested entries and their orphaned members
+  NameSet to_remove_;
+  NameSet removed_;
+  NameSet orphan_candidates_;  ///< members of removed groups; unqualified
+  std::map<std::pair<std::string, const Parameter*>, bool> is_removed_cache_;
+  std::vector<std::string> removed_labels_;
+};
+
+/// Removes the key at `span`, at any depth. Returns its name, or "" if there is no such key.
+std::string remove_key_at(YamlValue& map, SourceSpan span) {
+  for (auto it = map.entries.begin(); it != map.entries.end(); ++it) {
+    std::string key = it->key.span.begin == span.begin ? it->key.text : "";
+    if (!key.empty()) map.entries.erase(it);
+    if (!key.empty() || !(key = remove_key_at(it->value, span)).empty()) return key;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<std::string> remove_entries(YamlValue& root, const std::vector<LocatedName>& names,
+                                        Diagnostics& errors) {
+  EntryRemover remover(root);
+  for (const LocatedName& name : names) remover.request_removal(name, errors);
+  if (!errors.empty()) return {};
+  std::vector<std::string> removed = remover.remove_all();
+  if (root.find("services") == nullptr) {
+    errors.add_error(names.back().span,
+                     "no service is left; expected one that can do without these parts");
+  }
+  return removed;
+}
+
+bool remove_ineffective(LoadResult& loaded, std::vector<std::string>& removed) {
+  const std::size_t initial_count = removed.size();
+  std::vector<LocatedName> unused;
+  for (const Diagnostic& diagnostic : loaded.errors) {
+    const bool no_effect = diagnostic.message.find(" has no effect") != std::string::npos;
+    if (loaded.source.is_in_option(diagnostic.span) || !(no_effect || diagnostic.is_unused_entry))
+      continue;
+    // Components of a range or type share key spans, so try the one named in the message first.
+    const std::size_t count_before = removed.size() + unused.size();
+    for (const bool must_be_named : {true, false}) {
+      for (auto& [section, node] : loaded.root.entries) {
+        for (auto& [key, map] : node.entries) {
+          if (must_be_named && diagnostic.message.find("'" + key.text + "'") == std::string::npos)
+            continue;
+          if (diagnostic.is_unused_entry && key.span.begin == diagnostic.span.begin) {
+            unused.push_back({section.text + "." + key.text, {}});
+            // Keep the members, because they may host other components.
+            std::erase_if(map.entries, [](const MapEntry& e) { return e.key.text == "members"; });
+          }
+          const std::string dropped = no_effect ? remove_key_at(map, diagnostic.span) : "";
+          if (!dropped.empty()) removed.push_back(fmt::format("'{}' of '{}'", dropped, key.text));
+        }
+      }
+      if (removed.size() + unused.size() > count_before) break;
+    }
+    if (!no_effect || removed.size() > count_before - unused.size()) continue;
+    const std::string objective = remove_key_at(loaded.root, diagnostic.span);
+    if (!objective.empty()) removed.push_back("'" + objective + "'");
+  }
+  Diagnostics ignored;  // the caller reloads and validates the result
+  if (!unused.empty())
+    std::ranges::move(remove_entries(loaded.root, unused, ignored), std::back_inserter(removed));
+  return removed.size() > initial_count;
+}
+
+}  // namespace nines

@@ -1,0 +1,118 @@
+#include "topologies/loading/trim.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <stdexcept>
+
+#include <fmt/format.h>
+
+#include "models/mechanisms/profile.hpp"
+#include "models/mechanisms/schedule.hpp"
+#include "topologies/reading/loader.hpp"
+#include "topologies/reading/on_call.hpp"
+
+namespace nines {
+namespace {
+
+const PlannedWork& find_experiment(const Topology& topology, const std::string& name) {
+  std::vector<std::string> names;
+  for (const PlannedWork& experiment : topology.experiments) {
+    if (experiment.name == name) return experiment;
+    names.push_back(experiment.name);
+  }
+  throw std::invalid_argument(
+      names.empty() ? fmt::format("no experiment is called '{}'; the topology has none", name)
+                    : fmt::format("no experiment is called '{}'\nhint: {}", name,
+                                  suggestion_for(name, names)));
+}
+
+/// Returns the first time from `kExperimentStart_s` on that has the day and hour given in `when`.
+double experiment_start_s(const Settings& when) {
+  constexpr double kDay_s = 86400.0;
+  const bool has_day = when.is_explicit(days_key(when));
+  const double period_s = has_day ? 7 * kDay_s : kDay_s;
+  const double offset_s =
+      (has_day ? parse_days(when.text(days_key(when))).value().first * kDay_s : 0.0) +
+      parse_hours(when.text("hours")).value().from_minute * 60.0;
+  return offset_s + std::ceil((kExperimentStart_s - offset_s) / period_s) * period_s;
+}
+
+/// Returns the map of `experiment`, rescheduled to run exactly once.
+ResolvedMap make_one_off_experiment(const PlannedWork& experiment) {
+  auto settings = std::make_shared<Settings>(experiment.settings);
+  auto& when = std::get<Settings>(settings->values.at("when").value);
+  const double start_s = experiment_start_s(when);
+  for (const char* key : {"every", "mean", "first", "phase"}) when.values.erase(key);
+  when.values["at"].value = start_s;
+  when.values["at"].text = fmt::format("{}s", start_s);
+  return {{experiment.name, {}}, std::move(settings)};
+}
+
+/// Removes, at every depth, the keys that `--untouched` omits. Returns true if there were any.
+bool strip_to_failures(Settings& settings, const MapSchema& schema) {
+  bool changed = false;
+  for (const Parameter& p : schema.parameters) {
+    if (p.is_non_failure_event) changed = settings.values.erase(p.key) > 0 || changed;
+    if (!p.schema || !settings.has(p.key)) continue;
+    auto& value = settings.values.at(p.key).value;
+    if (auto* const inner = std::get_if<Settings>(&value)) {
+      changed = strip_to_failures(*inner, *p.schema) || changed;
+    } else if (auto* const entries = std::get_if<std::vector<TableEntry>>(&value)) {
+      for (TableEntry& entry : *entries)
+        changed = strip_to_failures(entry.settings, *p.schema) || changed;
+    }
+  }
+  return changed;
+}
+
+/// Strips every section, then removes the crews that are left without work, and their alerts.
+bool strip_to_failures(ResolvedDocument& resolved) {
+  bool changed = false;
+  for (auto& [declaration, maps] : resolved.sections) {
+    changed = changed || (declaration->is_non_failure_event && !maps.empty());
+    if (declaration->is_non_failure_event) maps.clear();
+    std::shared_ptr<const Settings> trimmed_settings;  // shared by the components of a range
+    for (ResolvedMap& map : maps) {
+      if (map.index_in_range == 0) {
+        auto copy = std::make_shared<Settings>(*map.settings);
+        trimmed_settings = strip_to_failures(*copy, *declaration->schema) ? copy : map.settings;
+      }
+      changed = changed || trimmed_settings != map.settings;
+      map.settings = trimmed_settings;
+    }
+  }
+  const std::set<std::string> busy_crews = crews_in_use(resolved);
+  std::erase_if(resolved.maps("crews"),
+                [&](const ResolvedMap& crew) { return !busy_crews.contains(crew.name.name); });
+  std::erase_if(resolved.maps("alerts"), [&](const ResolvedMap& alert) {
+    return !busy_crews.contains(alert.settings->name("calls").name);
+  });
+  return changed;
+}
+
+}  // namespace
+
+PreparedTopologyPtr trim_topology(const PreparedTopologyPtr& topology, const TrimOptions& options) {
+  if (options == TrimOptions{}) return topology;
+  ResolvedDocument resolved = *topology->resolved;
+  const bool has_experiment = !options.experiment.empty();
+  if (!(options.failures_only && strip_to_failures(resolved)) && !has_experiment) return topology;
+  if (has_experiment)
+    resolved.maps("experiments") = {
+        make_one_off_experiment(find_experiment(*topology, options.experiment))};
+  Diagnostics ignored;  // only reports of keys that have lost their effect
+  Topology result = Loader(std::move(resolved), ignored).load_unchecked();
+  result.name = topology->name;
+  if (has_experiment) result.experiments.front().is_selected = true;
+  return std::make_shared<const PreparedTopology>(std::move(result));
+}
+
+double experiment_horizon_s(const Topology& topology, const std::string& name) {
+  const Settings& experiment = find_experiment(topology, name).settings;
+  constexpr double kTailProbability = 1e-6;  // that the experiment outlasts the run
+  return experiment_start_s(experiment.map("when")) +
+         experiment.distribution("for")->inverse_survival(kTailProbability) + 1.0;
+}
+
+}  // namespace nines

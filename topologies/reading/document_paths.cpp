@@ -1,0 +1,361 @@
+#include "topologies/reading/document_paths.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "models/catalogue/catalogue.hpp"
+#include "topologies/document/document.hpp"
+#include "topologies/document/names.hpp"
+#include "topologies/reading/types.hpp"
+
+namespace nines {
+namespace {
+
+/// The schemas that may apply to a map. There are several because kinds and policies share keys.
+using SchemaList = std::vector<const MapSchema*>;
+
+/// Returns the supported parameter called `key` from each schema that has one.
+std::vector<const Parameter*> parameters_named(const SchemaList& schemas, const std::string& key) {
+  std::vector<const Parameter*> found;
+  for (const MapSchema* schema : schemas) {
+    const Parameter* p = find_parameter(*schema, key);
+    if (p != nullptr && p->missing_feature.empty()) found.push_back(p);
+  }
+  return found;
+}
+
+/// Erases from `map` the legacy spellings of `key`, and the keys that are exclusive with it.
+void erase_excluded(YamlValue& map, const SchemaList& schemas, const std::string& key) {
+  for (const MapSchema* schema : schemas) {
+    std::erase_if(map.entries, [&](const MapEntry& entry) {
+      const Parameter* const other = find_parameter(*schema, entry.key.text);
+      return other != nullptr && other->replaced_by == key;
+    });
+    for (const auto& exclusive_keys : schema->exactly_one_of) {
+      if (std::ranges::find(exclusive_keys, key) == exclusive_keys.end()) continue;
+      std::erase_if(map.entries, [&](const MapEntry& entry) {
+        return entry.key.text != key &&
+               std::ranges::find(exclusive_keys, entry.key.text) != exclusive_keys.end();
+      });
+    }
+  }
+}
+
+/// Returns the schemas of the maps that may be the value of one of `parameters`.
+SchemaList child_schemas(const std::vector<const Parameter*>& parameters) {
+  SchemaList schemas;
+  for (const Parameter* p : parameters) {
+    const bool has_keys = p->type == ValueType::map || p->type == ValueType::choice;
+    if (has_keys) schemas.push_back(p->schema.get());
+  }
+  return schemas;
+}
+
+/// Returns the schemas for an entry of a table: those of all policies for a group, or of all kinds
+/// for a component, with the entry's own first.
+SchemaList entry_schemas(const std::string& section, const Parameter& table,
+                         const YamlValue* entry) {
+  SchemaList schemas;
+  const auto add_own_first = [&](const char* tag, const auto& variants) {
+    const YamlValue* tag_value = entry != nullptr ? entry->find(tag) : nullptr;
+    for (const bool want_own : {true, false}) {
+      for (const auto& variant : variants) {
+        const bool is_own = tag_value != nullptr && tag_value->text == variant.schema.name;
+        if (is_own == want_own) schemas.push_back(&variant.schema);
+      }
+    }
+  };
+  if (section == "groups") add_own_first("policy", all_policies());
+  if (section == "components") add_own_first("kind", all_kinds());
+  schemas.push_back(table.schema.get());
+  return schemas;
+}
+
+/// Sets the source span of `node` and of all its descendants.
+void set_span(YamlValue& node, SourceSpan place) {
+  node.span = place;
+  for (YamlValue& item : node.items) set_span(item, place);
+  for (MapEntry& entry : node.entries) {
+    entry.key.span = place;
+    set_span(entry.value, place);
+  }
+}
+
+/// Marks the scalars under `node` as changed, except in maps that cite their own `source`.
+void mark_as_changed(YamlValue& node) {
+  node.is_overridden = node.kind == YamlValue::Kind::scalar;
+  if (node.find(kSourceKey) != nullptr) return;
+  for (MapEntry& entry : node.entries) mark_as_changed(entry.value);
+}
+
+void rename_everywhere(YamlValue& node, const std::string& from, const std::string& to) {
+  if (node.kind == YamlValue::Kind::scalar && node.text == from) node.text = to;
+  for (YamlValue& item : node.items) rename_everywhere(item, from, to);
+  for (MapEntry& entry : node.entries) {
+    if (entry.key.text == from) entry.key.text = to;
+    rename_everywhere(entry.value, from, to);
+  }
+}
+
+class PathFinder {
+ public:
+  PathFinder(const YamlValue& root, const std::string& path, NewNames new_names)
+      : root_(root), path_(path), new_names_(new_names) {}
+
+  PathMatches find() {
+    if (!parameters_named({&document_schema()}, segment_at(0)).empty()) {
+      follow_key({&root_, 0, {}, "a topology"}, {&document_schema()});
+      return std::move(matches_);
+    }
+    std::vector<std::string> first_segments;
+    for (const Parameter& section : document_schema().parameters)
+      first_segments.push_back(section.key);
+    for (const Parameter& section : document_schema().parameters) {
+      const YamlValue* const node = root_.find(section.key);
+      if (section.type != ValueType::table || node == nullptr) continue;
+      follow_name({node, 0, {section.key}, {}}, section);
+      for (const MapEntry& entry : node->entries) first_segments.push_back(entry.key.text);
+    }
+    record_error(0, "is no key of a topology, and nothing in it is called so", first_segments);
+    const std::vector<DocumentPath>& paths = matches_.paths;
+    if (paths.size() < 2 || path_.find('*') != std::string::npos) return std::move(matches_);
+    const std::string& first_section = paths.front().keys.front();
+    const std::string& last_section = paths.back().keys.front();
+    return {
+        {},
+        {{0, span_length(segment_at(0))},
+         fmt::format("'{}' stands in '{}' and in '{}'", segment_at(0), first_section, last_section),
+         fmt::format("one of: {0}.{2}, {1}.{2}", first_section, last_section, path_)}};
+  }
+
+ private:
+  /// The current position while a dotted path is followed through the document.
+  struct Cursor {
+    const YamlValue* node;  ///< null if the document has no value here yet
+    std::size_t offset;     ///< start of the remaining path in `path_`
+    KeyPath keys;
+    std::string description;
+  };
+
+  static std::uint32_t span_length(const std::string& text) {
+    return static_cast<std::uint32_t>(text.size());
+  }
+  std::string segment_at(std::size_t offset) const {
+    return path_.substr(offset, path_.find('.', offset) - offset);
+  }
+
+  /// Keeps the error that is furthest along the path. `alternatives` are suggested in its hint.
+  void record_error(std::size_t offset, const std::string& reason,
+                    const std::vector<std::string>& alternatives) {
+    if (!matches_.error.message.empty() && offset <= matches_.error.span.begin) return;
+    constexpr std::size_t kMaxListed = 8;
+    const std::string segment = segment_at(offset);
+    const auto path_with = [&](const std::string& replacement) {
+      return std::string(path_).replace(offset, segment.size(), replacement);
+    };
+    std::string hint;
+    for (std::size_t i = 0; i < std::min(alternatives.size(), kMaxListed + 1); ++i) {
+      hint += (i == 0 ? "one of: " : ", ") + (i == kMaxListed ? "…" : path_with(alternatives[i]));
+    }
+    if (const std::string closest = closest_name(segment, alternatives); !closest.empty()) {
+      hint = fmt::format("did you mean '{}'?", path_with(closest));
+    }
+    const auto begin = static_cast<std::uint32_t>(offset);
+    const std::string quoted = "'" + segment + "'";
+    matches_.error = {{begin, begin + span_length(segment)},
+                      fmt::format("there is no '{}': {}", path_,
+                                  reason.ends_with(' ') ? reason + quoted : quoted + " " + reason),
+                      std::move(hint)};
+  }
+
+  /// Moves the cursor past `key`. At the end of the path, records a match and returns nullopt.
+  std::optional<Cursor> advance(Cursor cursor, const std::string& key, std::size_t length,
+                                const Parameter* parameter) {
+    cursor.keys.push_back(key);
+    cursor.offset += length + 1;
+    if (cursor.offset <= path_.size()) return cursor;
+    matches_.paths.push_back({std::move(cursor.keys), parameter});
+    return std::nullopt;
+  }
+
+  void follow_key(const Cursor& cursor, const SchemaList& schemas) {
+    const std::string key = segment_at(cursor.offset);
+    const std::vector<const Parameter*> parameters = parameters_named(schemas, key);
+    if (parameters.empty()) {
+      std::vector<std::string> keys;
+      for (const MapSchema* schema : schemas) {
+        for (const Parameter& p : schema->parameters) {
+          if (p.missing_feature.empty() && std::ranges::count(keys, p.key) == 0)
+            keys.push_back(p.key);
+        }
+      }
+      return record_error(cursor.offset, "is no key of " + cursor.description, keys);
+    }
+    const Parameter& p = *parameters.front();
+    std::optional<Cursor> next = advance(cursor, key, key.size(), &p);
+    if (!next) return;
+    next->node = cursor.node != nullptr ? cursor.node->find(key) : nullptr;
+    next->description = "'" + key + "'";
+    if (p.type == ValueType::table) return follow_name(*next, p);
+    const SchemaList children = child_schemas(parameters);
+    if (!children.empty()) return follow_key(*next, children);
+    const char* const type_text = p.type == ValueType::distribution ? "a duration or a distribution"
+                                  : p.type == ValueType::list       ? "a list"
+                                                                    : "a single value";
+    record_error(cursor.offset, fmt::format("is {}, which has no keys", type_text), {});
+  }
+
+  void follow_name(const Cursor& cursor, const Parameter& table) {
+    static const YamlValue kEmpty;
+    const std::vector<MapEntry>& entries = (cursor.node != nullptr ? *cursor.node : kEmpty).entries;
+    const std::string rest = path_.substr(cursor.offset) + ".";
+    std::string name = segment_at(cursor.offset);
+    for (const auto& [key, value] : entries) {  // names may contain dots
+      if (key.text.size() > name.size() && rest.starts_with(key.text + ".")) name = key.text;
+    }
+    std::vector<std::string> alternatives;
+    for (const auto& [key, value] : entries) {
+      if (!matches_pattern(name, key.text)) {
+        alternatives.push_back(key.text);
+      } else if (std::optional<Cursor> next = advance(cursor, key.text, name.size(), nullptr)) {
+        next->node = &value;
+        next->description = fmt::format("{} '{}'", table.schema->name, key.text);
+        follow_key(*next, entry_schemas(cursor.keys.front(), table, &value));
+      }
+    }
+    if (alternatives.size() < entries.size() || cursor.offset == 0) return;
+    const bool is_new =
+        new_names_ == NewNames::allow && name + "." == rest && name.find('*') == std::string::npos;
+    if (is_new) return static_cast<void>(advance(cursor, name, name.size(), nullptr));
+    if (const YamlValue* const modes = catalogue_modes(cursor.keys);
+        modes != nullptr && modes != cursor.node) {
+      return follow_name({modes, cursor.offset, cursor.keys, cursor.description}, table);
+    }
+    record_error(cursor.offset, fmt::format("nothing in {} is called ", cursor.description),
+                 alternatives);
+    suggest_type_path(cursor);
+  }
+
+  /// Returns the failure modes that the entry at `keys` gets from the catalogue, or null.
+  const YamlValue* catalogue_modes(const KeyPath& keys) const {
+    if (keys.size() != 3 || keys[2] != "failures") return nullptr;
+    const YamlValue* const name = root_.find(keys[0])->find(keys[1])->find("part");
+    const CatalogueEntry* const part = name != nullptr ? find_catalogue_entry(name->text) : nullptr;
+    return part != nullptr ? part->definition.find("failures") : nullptr;
+  }
+
+  /// If the component inherits the value from its type, makes the hint point to the type.
+  void suggest_type_path(const Cursor& cursor) {
+    if (cursor.keys.size() < 3 || cursor.keys[0] != "components") return;
+    const YamlValue* const type = root_.find("components")->find(cursor.keys[1])->find("type");
+    if (type == nullptr) return;
+    const std::string type_path =
+        fmt::format("types.{}.{}.{}", type->text, cursor.keys[2], path_.substr(cursor.offset));
+    if (find_paths(root_, type_path).paths.empty()) return;
+    matches_.error.hint = fmt::format("write {}; it comes with the type", type_path);
+  }
+
+  const YamlValue& root_;
+  const std::string& path_;
+  NewNames new_names_;
+  PathMatches matches_;
+};
+
+/// Returns the value of `key`, adding it if needed. The search resumes at `search_start`, because
+/// the changes of a pattern arrive in document order.
+YamlValue& find_or_add_entry(YamlValue& map, const std::string& key, const SchemaList& schemas,
+                             SourceSpan place, std::size_t& search_start) {
+  if (map.kind != YamlValue::Kind::map) map = {.kind = YamlValue::Kind::map, .span = map.span};
+  for (std::size_t tried = 0; tried < map.entries.size(); ++tried, ++search_start) {
+    search_start %= map.entries.size();
+    if (map.entries[search_start].key.text == key) return map.entries[search_start].value;
+  }
+  erase_excluded(map, schemas, key);
+  map.entries.push_back({{YamlValue::Kind::scalar, key, false, place}, {.span = place}});
+  return map.entries.back().value;
+}
+
+/// True for `groups.web.scaling: none`. Components keep their `none`, which overrides the type.
+bool removes_setting(const DocumentChange& change) {
+  const YamlValue& value = change.value;
+  return value.kind == YamlValue::Kind::scalar && !value.is_quoted && value.text == "none" &&
+         (change.path.front() == "groups" || change.path.front() == "services");
+}
+
+/// Rotates each `spread` list under `node` left by `rotation` items.
+void rotate_spreads(YamlValue& node, std::size_t rotation, bool is_spread = false) {
+  if (is_spread && !node.items.empty()) {
+    const auto first = static_cast<std::ptrdiff_t>(rotation % node.items.size());
+    std::rotate(node.items.begin(), node.items.begin() + first, node.items.end());
+  }
+  for (YamlValue& item : node.items) rotate_spreads(item, rotation);
+  for (MapEntry& entry : node.entries)
+    rotate_spreads(entry.value, rotation, entry.key.text == "spread");
+}
+
+}  // namespace
+
+std::vector<DocumentChange> make_changes(const std::vector<DocumentPath>& paths,
+                                         const YamlValue& value) {
+  std::vector<DocumentChange> changes;
+  std::size_t rotation = 0;
+  for (const DocumentPath& path : paths) {
+    changes.push_back({path.keys, value, {}});
+    const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
+                           path.keys[1].find('[') == std::string::npos;
+    if (is_single) rotate_spreads(changes.back().value, rotation++, path.keys.back() == "spread");
+  }
+  return changes;
+}
+
+PathMatches find_paths(const YamlValue& root, const std::string& path, NewNames new_names) {
+  return PathFinder(root, path, new_names).find();
+}
+
+void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) {
+  std::vector<std::size_t> search_starts;  // by depth in the path
+  for (const DocumentChange& change : changes) {
+    if (!change.new_key.empty()) {
+      rename_everywhere(root, change.path.back(), change.new_key);
+      continue;
+    }
+    search_starts.resize(std::max(search_starts.size(), change.path.size()));
+    YamlValue* node = &root;
+    SchemaList schemas{&document_schema()};
+    const Parameter* table = nullptr;  // not null if the next key names an entry of this table
+    YamlValue* parent = nullptr;
+    bool is_map = false;
+    for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
+      const std::string& key = change.path[depth];
+      parent = node;
+      is_map = table != nullptr && depth > 1;
+      const SourceSpan place = change.keeps_own_span ? change.value.span : node->span;
+      node = &find_or_add_entry(*node, key, schemas, place, search_starts[depth]);
+      if (table != nullptr) {
+        schemas = entry_schemas(change.path.front(), *std::exchange(table, nullptr), node);
+        continue;
+      }
+      const std::vector<const Parameter*> parameters = parameters_named(schemas, key);
+      schemas = child_schemas(parameters);
+      is_map = !parameters.empty() && depth > 1 &&
+               (parameters.front()->type == ValueType::map ||
+                parameters.front()->type == ValueType::table);
+      if (!parameters.empty() && parameters.front()->type == ValueType::table)
+        table = parameters.front();
+    }
+    if (is_map && removes_setting(change)) {
+      std::erase_if(parent->entries,
+                    [&](const MapEntry& entry) { return entry.key.text == change.path.back(); });
+      continue;
+    }
+    YamlValue value = change.value;
+    mark_as_changed(value);
+    if (!change.keeps_own_span) set_span(value, node->span);
+    *node = change.merges_with_existing ? extend_type(*node, value) : std::move(value);
+  }
+}
+
+}  // namespace nines

@@ -1,0 +1,50 @@
+// Looks up dotted key paths in a YAML topology document, and changes the values at those paths.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "models/declarations/declaration.hpp"
+#include "topologies/language/diagnostic.hpp"
+
+namespace nines {
+
+/// The keys that lead to one value of a topology document. The value need not exist yet.
+struct DocumentPath {
+  KeyPath keys;
+  const Parameter* parameter = nullptr;  ///< schema of the last key; null for a user-defined name
+};
+
+struct PathMatches {
+  std::vector<DocumentPath> paths;
+  Diagnostic error;  ///< set if `paths` is empty; its span is relative to the path string
+};
+
+/// Whether a path may end in a name that the document does not contain yet.
+enum class NewNames : unsigned char { reject, allow };
+
+/// Resolves a dotted path such as "groups.web.need". The section may be omitted ("web.need"), and a
+/// name may be a pattern: "web-*.failures.*.mttr" matches every entry that has such a key.
+PathMatches find_paths(const YamlValue& root, const std::string& path, NewNames = NewNames::reject);
+
+/// An assignment of `value` to one path of the document.
+struct DocumentChange {
+  KeyPath path;
+  YamlValue value;
+  /// If not empty, renames the last key of `path` everywhere, to resize a range such as
+  /// `web-[1..4]`.
+  std::string new_key;
+  bool merges_with_existing = false;  ///< `value` is a type that extends the one at `path`
+  bool keeps_own_span = false;  ///< false: `value` takes the source span of the value it replaces
+};
+
+/// Returns one change per path. A `spread` in `value` assigns its domains round-robin to the single
+/// components among the paths, as it does within a range.
+std::vector<DocumentChange> make_changes(const std::vector<DocumentPath>& paths,
+                                         const YamlValue& value);
+
+/// Applies `changes` to a parsed document. Adding a key removes the keys that it excludes. The
+/// value `none` removes a map of settings from a group or a service.
+void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root);
+
+}  // namespace nines

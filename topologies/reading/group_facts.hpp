@@ -1,0 +1,14 @@
+// Collects the `GroupFacts` on which the validation rules of the policies work.
+#pragma once
+
+#include <vector>
+
+#include "models/policies/group_validator.hpp"
+#include "topologies/document/topology.hpp"
+
+namespace nines {
+
+/// Returns one `GroupFacts` for each group. The results point into `topology`.
+std::vector<GroupFacts> collect_group_facts(const Topology& topology);
+
+}  // namespace nines

@@ -1,0 +1,110 @@
+// Removes keys that a range sets for all its components from those on which they have no effect.
+#include <algorithm>
+#include <optional>
+
+#include "topologies/reading/validate.hpp"
+
+namespace nines {
+
+bool has_power_source(const Topology& topology, const TopologyComponent& component) {
+  return !component.domains.empty() ||
+         std::ranges::any_of(component.dependencies, [&](const AnyOfDependency& clause) {
+           return std::ranges::all_of(clause, [&](const EntityRef ref) {
+             return !ref.is_group &&
+                    topology.components[ref.index].has_network_role(NetworkRole::domain);
+           });
+         });
+}
+
+std::set<std::size_t> components_forced_to_fail(const Topology& topology) {
+  std::set<std::size_t> components;
+  for (const TopologyFault& fault : topology.faults) components.insert(fault.component);
+  for (const TopologyGroup& group : topology.groups) {
+    if (!group.settings.boolean("fencing") && !group.settings.boolean("resets")) continue;
+    for (const std::size_t c : group.component_members()) components.insert(c);
+  }
+  return components;
+}
+
+namespace {
+
+/// Decides whether a key has any effect on a component.
+class KeyEffects {
+ public:
+  explicit KeyEffects(const Topology& topology) : topology_(topology) {
+    for (const TopologyComponent& component : topology.components) {
+      hosts_.insert(component.hosts.begin(), component.hosts.end());
+    }
+  }
+  bool has_effect(std::string_view key, std::size_t c) const {
+    const TopologyComponent& component = topology_.components[c];
+    if (key == "room") return hosts_.count(c) > 0;
+    if (key == "forwards") return link_ends_.count(c) > 0;
+    if (key == "restart" && has_power_source(topology_, component)) return true;
+    return !component.failure_modes().empty() || forced_to_fail_.count(c) > 0;
+  }
+
+ private:
+  const Topology& topology_;
+  std::set<std::size_t> forced_to_fail_ = components_forced_to_fail(topology_);
+  std::set<std::size_t> link_ends_ = topology_.link_endpoints();
+  std::set<std::size_t> hosts_;
+};
+
+/// Removes `key` from the settings of `component`. For `cost`, removes only `cost.repair`.
+void drop_key(TopologyComponent& component, const std::string& key) {
+  auto copy = std::make_shared<Settings>(*component.settings);
+  Setting& setting = copy->values.at(key);
+  if (key == "cost") {
+    std::get<Settings>(setting.value).values.erase("repair");
+  } else if (key == "age") {
+    setting.value = 0.0;
+    setting.is_default = true;
+  } else {
+    copy->values.erase(key);
+  }
+  if (key == "forwards") component.forwards_traffic = false;
+  component.settings = std::move(copy);
+}
+
+/// Keeps `cost.owned: N` on the first N components of a range, and removes it from the rest.
+void drop_excess_owned(std::vector<TopologyComponent>& components) {
+  std::map<std::shared_ptr<const Settings>, std::shared_ptr<const Settings>> without_owned;
+  for (TopologyComponent& component : components) {
+    if (!component.settings->has("cost")) continue;
+    const Settings& cost = component.settings->map("cost");
+    if (!cost.has("owned") || static_cast<double>(component.index_in_range) < cost.number("owned"))
+      continue;
+    std::shared_ptr<const Settings>& shared = without_owned[component.settings];
+    if (!shared) {
+      auto copy = std::make_shared<Settings>(*component.settings);
+      std::get<Settings>(copy->values.at("cost").value).values.erase("owned");
+      shared = std::move(copy);
+    }
+    component.settings = shared;
+  }
+}
+
+}  // namespace
+
+void drop_ineffective_keys(Topology& topology) {
+  std::vector<TopologyComponent>& components = topology.components;
+  std::optional<KeyEffects> effects;
+  for (std::size_t begin = 0, end = 0; begin < components.size(); begin = end) {
+    const std::shared_ptr<const Settings> settings = components[begin].settings;
+    for (end = begin + 1; end < components.size() && components[end].settings == settings;) ++end;
+    for (const char* key : {"age", "restart", "forwards", "room", "cost"}) {
+      if (end - begin < 2 || !settings->is_explicit(key)) continue;
+      if (!effects) effects.emplace(topology);
+      std::vector<std::size_t> unaffected;
+      for (std::size_t c = begin; c < end; ++c) {
+        if (!effects->has_effect(key, c)) unaffected.push_back(c);
+      }
+      if (unaffected.size() == end - begin) continue;  // no effect on any: validation reports that
+      for (const std::size_t c : unaffected) drop_key(components[c], key);
+    }
+  }
+  drop_excess_owned(components);
+}
+
+}  // namespace nines

@@ -1,0 +1,88 @@
+#include "topologies/structure/maintenance_windows.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "models/mechanisms/maintenance.hpp"
+#include "topologies/structure/interchangeable.hpp"
+#include "topologies/structure/shard_quorum.hpp"
+
+namespace nines {
+namespace {
+
+/// The search stops after about this many evaluations of the structure function.
+constexpr std::size_t kMaxEvaluations = 5'000;
+
+/// Returns, for each component, the first component that is interchangeable with it.
+std::vector<std::size_t> find_representatives(const StructureFunction& function,
+                                              const std::set<std::size_t>& relevant) {
+  std::vector<std::size_t> representative(function.topology().components.size());
+  std::iota(representative.begin(), representative.end(), std::size_t{0});
+  ElementByComponent identity;
+  for (const std::size_t c : relevant) identity.emplace(c, static_cast<std::uint32_t>(c));
+  for (const SymmetricBlocks& blocks : find_interchangeable_blocks(function, identity)) {
+    for (const ElementSet& block : blocks) representative[block.front()] = blocks.front().front();
+  }
+  return representative;
+}
+
+}  // namespace
+
+std::vector<MaintenanceWindow> find_risky_windows(const StructureFunction& function,
+                                                  const std::set<std::size_t>& relevant) {
+  const Topology& topology = function.topology();
+  std::vector<MaintenanceWindow> windows;
+  if (topology.planned_work.empty()) return windows;
+  const std::vector<std::size_t> representative = find_representatives(function, relevant);
+  std::set<std::size_t> permanent_spofs;  // SPOFs even without maintenance
+  ComponentStates up(topology.components.size(), 1);
+  const ShardQuorum quorum(function);
+  const auto is_spof = [&](std::size_t component) {
+    const ComponentStates before = quorum.empty() ? ComponentStates{} : up;
+    up[component] = 0;
+    const bool is_down =
+        !function.is_available(up) || !quorum.explain_quorum_loss(before, up).empty();
+    up[component] = 1;
+    return is_down;
+  };
+  for (const std::size_t c : relevant) {
+    if (representative[c] != c ? permanent_spofs.count(representative[c]) > 0 : is_spof(c))
+      permanent_spofs.insert(c);
+  }
+  std::size_t evaluations = 0;
+  for (const PlannedWork& maintenance : topology.planned_work) {
+    const std::vector<std::vector<std::size_t>>& members = maintenance.members;
+    const auto max_unavailable =
+        static_cast<std::size_t>(max_unavailable_members(maintenance.settings, members.size()));
+    const std::size_t batch_size = std::min(max_unavailable, members.size());
+    std::set<std::vector<std::size_t>> harmless_batches;  // equivalent batches are skipped
+    for (std::size_t first = 0; batch_size > 0 && first < members.size(); first += batch_size) {
+      if (evaluations > kMaxEvaluations) return windows;
+      MaintenanceWindow window{maintenance.name, {}, true, {}};
+      const std::size_t end = std::min(first + batch_size, members.size());
+      std::vector<std::size_t> batch_signature;
+      for (std::size_t m = first; m < end; ++m)
+        batch_signature.push_back(representative[members[m][0]]);
+      if (harmless_batches.count(batch_signature) > 0) continue;
+      for (std::size_t m = first; m < end; ++m) {
+        up[members[m][0]] = 0;
+        window.out_of_service.push_back(topology.components[members[m][0]].name);
+      }
+      window.is_available = function.is_available(up);
+      for (const std::size_t c : relevant) {
+        if (!window.is_available || up[c] == 0 || permanent_spofs.count(c) > 0) continue;
+        ++evaluations;
+        if (is_spof(c)) window.new_spofs.push_back(topology.components[c].name);
+      }
+      for (std::size_t m = first; m < end; ++m) up[members[m][0]] = 1;
+      if (window.is_available && window.new_spofs.empty()) {
+        harmless_batches.insert(std::move(batch_signature));
+      } else {
+        windows.push_back(std::move(window));
+      }
+    }
+  }
+  return windows;
+}
+
+}  // namespace nines

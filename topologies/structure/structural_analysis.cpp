@@ -1,0 +1,672 @@
+#include "topologies/structure/structural_analysis.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <set>
+#include <stdexcept>
+
+#include <fmt/format.h>
+
+#include "engine/base/interrupted.hpp"
+#include "engine/solve/combine.hpp"
+#include "engine/solve/transient.hpp"
+#include "models/catalogue/catalogue.hpp"
+#include "models/mechanisms/failure_modes.hpp"
+#include "topologies/structure/bdd.hpp"
+#include "topologies/structure/interchangeable.hpp"
+#include "topologies/structure/shard_quorum.hpp"
+#include "topologies/structure/structure_function.hpp"
+
+namespace nines {
+namespace {
+
+/// True if the failure mode has a finite mean time to failure, so that it occurs by itself.
+bool occurs_spontaneously(const TableEntry& entry) {
+  return std::isfinite(time_to_failure_of(entry.settings)->mean());
+}
+
+/// Computes a component's steady-state unavailability and failure frequency. Its modes compete and
+/// do not age while it is down, so only means matter. Repair times are divided by `repair_speedup`.
+StructureElement steady_state_element(const Settings& settings, double repair_speedup) {
+  double failures_per_s = 0.0;  // total failure rate while the component is up
+  double downtime_per_uptime = 0.0;
+  const double restart_s = settings.has("restart") ? settings.distribution("restart")->mean() : 0.0;
+  for (const TableEntry& entry : settings.table("failures")) {
+    const Settings& mode = entry.settings;
+    if (!takes_component_down(mode)) continue;
+    const double rate = 1.0 / time_to_failure_of(mode)->mean();
+    if (rate == 0.0) continue;
+    failures_per_s += rate;
+    downtime_per_uptime += rate * (time_to_repair_of(mode)->mean() / repair_speedup + restart_s);
+  }
+  StructureElement element;
+  element.down_probability =
+      std::isinf(downtime_per_uptime) ? 1.0 : downtime_per_uptime / (1.0 + downtime_per_uptime);
+  element.failures_per_s = failures_per_s / (1.0 + downtime_per_uptime);
+  return element;
+}
+
+/// Returns the probability that a component, new at time 0, is down at `t_s`. Uses a Markov chain.
+double down_probability_at(const TopologyComponent& component, double t_s, double repair_speedup) {
+  const Settings& settings = *component.settings;
+  const auto rate_of = [&](const DistributionPtr& distribution) {
+    const std::optional<double> rate = distribution->memoryless_rate();
+    if (!rate) {
+      throw std::invalid_argument(fmt::format("--at: '{}' has the law {}, which is not exponential",
+                                              component.name, distribution->to_string()));
+    }
+    return *rate;
+  };
+  struct ModeRates {
+    double failures_per_s, repairs_per_s;
+  };
+  std::vector<ModeRates> modes;
+  for (const TableEntry& entry : settings.table("failures")) {
+    if (!takes_component_down(entry.settings)) continue;
+    modes.push_back({rate_of(time_to_failure_of(entry.settings)),
+                     rate_of(time_to_repair_of(entry.settings)) * repair_speedup});
+  }
+  // The chain's states are: 0 for up, one per failure mode, then restarting.
+  const bool has_restart = settings.has("restart") && settings.distribution("restart")->mean() > 0;
+  MarkovChain chain;
+  chain.initial = {{0, 1.0}};
+  for (std::size_t m = 0; m < modes.size(); ++m) {
+    if (modes[m].failures_per_s > 0)
+      chain.outgoing.add(static_cast<StateId>(m + 1), modes[m].failures_per_s);
+  }
+  chain.outgoing.end_row();
+  const auto restart_state = static_cast<StateId>(modes.size() + 1);
+  for (const ModeRates& mode : modes) {
+    if (mode.repairs_per_s > 0)
+      chain.outgoing.add(has_restart ? restart_state : 0, mode.repairs_per_s);
+    chain.outgoing.end_row();
+  }
+  if (has_restart) {
+    chain.outgoing.add(0, rate_of(settings.distribution("restart")));
+    chain.outgoing.end_row();
+  }
+  const TransientSolution solution = solve_transient(chain, t_s);
+  double probability = 0.0;
+  for (std::size_t i = 1; i < solution.probability.size(); ++i)
+    probability += solution.probability[i];
+  return probability;
+}
+
+/// Checks the assumptions of the probabilities: independent components and instant failover.
+class AssumptionChecker {
+ public:
+  AssumptionChecker(const Topology& topology, const StructureFunction& function)
+      : topology_(topology), function_(function) {}
+
+  /// Returns the violated assumptions as messages. Probabilities are valid only if there are none.
+  std::vector<std::string> find_violations(const std::set<std::size_t>& components) {
+    for (const std::size_t c : components) check_component(c);
+    for (const RequestPath& path : function_.service().paths) {
+      for (const RequestStep& step : path.steps) {
+        for (const std::size_t g : step.groups) check_group(g);
+      }
+    }
+    check_dependencies(function_.service().dependencies);
+    check_load();
+    check_roles();
+    check_deterministic_times(components);
+    if (!topology_.faults.empty()) add_violation("faults are scripted");
+    for (const PlannedWork& experiment : topology_.experiments) {
+      if (!experiment.group)
+        add_ignored_single_cause(fmt::format("'{}': experiments", experiment.target_names()));
+    }
+    for (const PlannedWork& work : topology_.planned_work) {
+      add_violation(fmt::format("'{}' takes members of '{}' away", work.name, work.target_names()));
+      if (work.settings.has("bad")) add_ignored_single_cause(fmt::format("a bad '{}'", work.name));
+    }
+    return {violations_.begin(), violations_.end()};
+  }
+
+  /// Returns the causes of outages that the cut sets miss. Call `find_violations` first.
+  const std::set<std::string>& ignored_causes() const { return ignored_causes_; }
+  bool has_ignored_single_cause() const { return has_ignored_single_cause_; }
+
+ private:
+  void add_violation(std::string description) { violations_.insert(std::move(description)); }
+  void add_ignored_cause(const std::string& description) {
+    ignored_causes_.insert(description);
+    add_violation(description);
+  }
+
+  void add_ignored_single_cause(const std::string& description) {
+    has_ignored_single_cause_ = true;
+    add_ignored_cause(description);
+  }
+
+  void check_load() {
+    const TopologyService& service = function_.service();
+    if (service.has_workload() && service.settings.number("serves_at_least") > 0) {
+      add_ignored_cause("'serves_at_least' asks how much is served");
+    }
+  }
+
+  /// Components with fixed failure and repair times stay in phase, so they are not independent.
+  void check_deterministic_times(const std::set<std::size_t>& components) {
+    std::string first_name;
+    for (const std::size_t c : components) {
+      const TopologyComponent& component = topology_.components[c];
+      bool is_deterministic = true;
+      bool can_fail = false;
+      for (const TableEntry& mode : component.failure_modes()) {
+        if (!takes_component_down(mode.settings) || !occurs_spontaneously(mode)) continue;
+        can_fail = true;
+        is_deterministic = is_deterministic && time_to_failure_of(mode.settings)->cv() == 0.0 &&
+                           time_to_repair_of(mode.settings)->cv() == 0.0;
+      }
+      if (!can_fail || !is_deterministic) continue;
+      if (!first_name.empty()) {
+        add_violation(
+            fmt::format("'{}' and '{}' go by fixed times, so how they meet hangs on their ages",
+                        first_name, component.name));
+        return;
+      }
+      first_name = component.name;
+    }
+  }
+
+  /// In a network, an active member keeps its role while any path can use it, so another path may
+  /// be down even though a standby could serve it.
+  void check_roles() {
+    if (!function_.wiring().has_links) return;
+    std::map<std::size_t, int> route_counts;
+    for (const RequestPath& path : function_.service().paths) {
+      for (const RequestStep& step : path.steps) {
+        for (const std::size_t g : step.groups) {
+          route_counts[g] += step.kind == RequestStep::Kind::any && step.groups.size() > 1 ? 2 : 1;
+        }
+      }
+    }
+    for (const auto& [g, count] : route_counts) {
+      const TopologyGroup& group = topology_.groups[g];
+      if (count < 2 || !group.policy->has_roles) continue;
+      add_ignored_cause(fmt::format(
+          "'{}': its active member keeps its place while any of several paths can use it",
+          group.name));
+    }
+  }
+
+  std::size_t count_modes_repaired_by(const std::string& crew_name) const {
+    std::size_t mode_count = 0;
+    for (const TopologyComponent& component : topology_.components) {
+      for (const TableEntry& entry : component.failure_modes()) {
+        if (!entry.settings.has("repair")) continue;
+        mode_count += entry.settings.map("repair").name("crew").name == crew_name ? 1 : 0;
+      }
+    }
+    return mode_count;
+  }
+
+  void check_component(std::size_t c) {
+    const TopologyComponent& component = topology_.components[c];
+    if (!component.repair_conditions.empty()) {
+      add_violation(fmt::format("repairs of '{}' wait for others", component.name));
+    }
+    for (const TableEntry& entry : component.failure_modes()) {
+      if (entry.settings.has("replaced")) {
+        add_ignored_single_cause(
+            fmt::format("'{}' is down while a part is replaced", component.name));
+      }
+      if (!entry.settings.crew("time_to_repair").empty()) add_violation("repairs wait for people");
+      if (!entry.settings.has("repair")) continue;
+      const std::string& crew_name = entry.settings.map("repair").name("crew").name;
+      for (const TopologyCrew& crew : topology_.crews) {
+        if (crew.name != crew_name) continue;
+        if (crew.is_on_call) add_violation("repairs wait for people");
+        if (crew.settings.has("spares"))
+          add_violation(fmt::format("repairs wait for spare parts of '{}'", crew_name));
+        if (crew.settings.number("size") <
+            static_cast<double>(count_modes_repaired_by(crew_name))) {
+          add_violation(fmt::format("repairs wait for the crew '{}'", crew_name));
+        }
+      }
+    }
+    check_dependencies(component.dependencies);
+    if (!component.hosts.empty())
+      add_violation(fmt::format("'{}' takes time to move", component.name));
+    for (const std::size_t host : component.hosts) {
+      if (!topology_.components[host].settings->has("room")) continue;
+      add_ignored_cause("hosts may have no room for all that runs on them");
+    }
+    if (!component.settings->has("restart")) return;
+    for (const std::size_t other : function_.working_support(c)) {
+      if (other != c && !topology_.components[other].failure_modes().empty()) {
+        add_violation(fmt::format("'{}' takes time to restart after a failure of its domain",
+                                  component.name));
+        return;
+      }
+    }
+  }
+
+  void check_group(std::size_t g) {
+    const TopologyGroup& group = topology_.groups[g];
+    if (group.settings.has("mistakes")) {
+      add_ignored_single_cause(fmt::format("'{}': people make mistakes", group.name));
+    }
+    for (const PlannedWork& experiment : topology_.experiments) {
+      if (experiment.group == g)
+        add_ignored_single_cause(fmt::format("'{}': experiments", group.name));
+    }
+    if (group.policy->is_look_aside) return;  // requests bypass a failed cache
+    for (const std::string& description : group.structure.timing_effects) {
+      add_violation(fmt::format("'{}': {}", group.name, description));
+    }
+    for (const std::string& description : group.structure.unmodelled_effects) {
+      add_ignored_cause(fmt::format("'{}': {}", group.name, description));
+    }
+    for (const std::string& description : group.structure.unmodelled_causes) {
+      add_ignored_single_cause(fmt::format("'{}': {}", group.name, description));
+    }
+    for (const EntityRef ref : group.members) {
+      if (ref.is_group) check_group(ref.index);
+    }
+    check_dependencies(group.dependencies);
+  }
+
+  void check_dependencies(const std::vector<AnyOfDependency>& clauses) {
+    for (const AnyOfDependency& clause : clauses) {
+      for (const EntityRef ref : clause) {
+        if (ref.is_group) check_group(ref.index);
+      }
+    }
+  }
+
+  const Topology& topology_;
+  const StructureFunction& function_;
+  std::set<std::string> violations_;
+  std::set<std::string> ignored_causes_;
+  bool has_ignored_single_cause_ = false;
+};
+
+/// Returns all components whose state can affect the service.
+std::set<std::size_t> relevant_components(const StructureFunction& function) {
+  std::set<std::size_t> components;
+  const auto add = [&](const std::vector<std::size_t>& support) {
+    components.insert(support.begin(), support.end());
+  };
+  add(function.client_support());
+  for (const std::size_t terminal : function.terminals()) add(function.usable_support(terminal));
+  for (const std::size_t c : function.carriers()) {
+    add(function.is_forwarder(c) ? function.working_support(c) : function.usable_support(c));
+  }
+  return components;
+}
+
+/// True if some failure of the component lasts a positive time. Data loss counts even with instant
+/// repair. With `fails_on_demand`, modes that never occur spontaneously count too.
+bool can_cause_downtime(const TopologyComponent& component, bool fails_on_demand) {
+  const bool has_restart =
+      component.settings->has("restart") && component.settings->distribution("restart")->mean() > 0;
+  return std::ranges::any_of(component.failure_modes(), [&](const TableEntry& entry) {
+    return takes_component_down(entry.settings) &&
+           (fails_on_demand || occurs_spontaneously(entry)) &&
+           (has_restart || time_to_repair_of(entry.settings)->mean() > 0 ||
+            entry.settings.boolean("destroys_data"));
+  });
+}
+
+/// Adds an element for each common-cause failure (`strike`) of a domain that takes members down.
+void add_common_cause_elements(const Topology& topology, std::size_t domain,
+                               const std::map<std::size_t, std::vector<std::size_t>>& members,
+                               std::vector<StructureElement>& elements) {
+  const auto domain_members = members.find(domain);
+  if (domain_members == members.end()) return;
+  for (const TableEntry& entry : topology.components[domain].failure_modes()) {
+    if (!entry.settings.has("strike") || !occurs_spontaneously(entry)) continue;
+    const std::string& induced_mode = entry.settings.map("strike").text("mode");
+    StructureElement element;
+    element.component = domain;
+    element.name = topology.components[domain].name + "/" + entry.name.name;
+    for (const std::size_t member : domain_members->second) {
+      for (const TableEntry& mode : topology.components[member].failure_modes()) {
+        if (mode.name.name == induced_mode && takes_component_down(mode.settings))
+          element.struck_members.push_back(member);
+      }
+    }
+    if (!element.struck_members.empty()) elements.push_back(std::move(element));
+  }
+}
+
+/// Evaluates the structure function on element states instead of component states.
+class ElementEvaluator {
+ public:
+  ElementEvaluator(const Topology& topology, const StructureFunction& function,
+                   const std::vector<StructureElement>& elements)
+      : function_(function),
+        quorum_(function),
+        up_(topology.components.size(), 1),
+        elements_(elements),
+        breaks_quorum_cache_(elements.size(), CachedBool::unknown) {}
+
+  const ComponentStates& component_states(const std::vector<std::uint8_t>& up) {
+    // Reset only the components that were down: there may be thousands of others.
+    for (const std::size_t c : down_components_) up_[c] = 1;
+    down_components_.clear();
+    for (std::size_t i = 0; i < elements_.size(); ++i) {
+      if (up[i] != 0) continue;
+      const StructureElement& element = elements_[i];
+      if (element.struck_members.empty()) down_components_.push_back(element.component);
+      down_components_.insert(down_components_.end(), element.struck_members.begin(),
+                              element.struck_members.end());
+    }
+    for (const std::size_t c : down_components_) up_[c] = 0;
+    return up_;
+  }
+  bool operator()(const std::vector<std::uint8_t>& up) {
+    if (!function_.is_available(component_states(up))) return false;
+    for (std::size_t i = 0; !quorum_.empty() && i < elements_.size(); ++i) {
+      if (up[i] == 0 && breaks_quorum(i)) return false;
+    }
+    return true;
+  }
+  std::string explain_outage(const std::vector<std::uint8_t>& up) {
+    const std::string reason = function_.explain_outage(component_states(up));
+    return reason.empty() ? quorum_.explain_quorum_loss(ComponentStates(up_.size(), 1), up_)
+                          : reason;
+  }
+
+ private:
+  enum class CachedBool : unsigned char { unknown, no, yes };
+  /// True if this one element breaks a shard quorum. Separate failures leave time for a failover.
+  bool breaks_quorum(std::size_t element) {
+    CachedBool& cached = breaks_quorum_cache_[element];
+    if (cached == CachedBool::unknown) {
+      ComponentStates after(up_.size(), 1);
+      const StructureElement& failed = elements_[element];
+      if (failed.struck_members.empty()) after[failed.component] = 0;
+      for (const std::size_t c : failed.struck_members) after[c] = 0;
+      cached = quorum_.explain_quorum_loss(ComponentStates(up_.size(), 1), after).empty()
+                   ? CachedBool::no
+                   : CachedBool::yes;
+    }
+    return cached == CachedBool::yes;
+  }
+
+  const StructureFunction& function_;
+  const ShardQuorum quorum_;
+  ComponentStates up_;
+  std::vector<std::size_t> down_components_;
+  const std::vector<StructureElement>& elements_;
+  std::vector<CachedBool> breaks_quorum_cache_;
+};
+
+double nines_gained(double before, double after) {
+  if (!(after > 0)) return std::numeric_limits<double>::infinity();
+  return std::log10(before / after);
+}
+
+double probability_of_cuts_with(std::size_t element, const std::vector<ElementSet>& cuts,
+                                const std::vector<double>& down_probability) {
+  std::vector<ElementSet> containing;
+  for (const ElementSet& cut : cuts) {
+    if (std::ranges::binary_search(cut, static_cast<std::uint32_t>(element)))
+      containing.push_back(cut);
+  }
+  return containing.empty() ? 0.0 : probability_of_any_cut(containing, down_probability);
+}
+
+void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction& function,
+                           const StructureOptions& options) {
+  const std::size_t n = analysis.failing_element_count;
+  std::vector<std::size_t> components;
+  std::vector<double> q;
+  std::vector<double> down_probability(function.topology().components.size(), 0.0);
+  for (std::size_t i = 0; i < n; ++i) {
+    const StructureElement& element = analysis.elements[i];
+    components.push_back(element.component);
+    q.push_back(element.down_probability);
+    down_probability[element.component] = element.down_probability;
+  }
+  double log_p_no_cut = 0.0;
+  for (const ElementSet& cut : analysis.cut_sets.sets) {
+    double p = 1.0;
+    for (const std::uint32_t e : cut) p *= q[e];
+    analysis.cut_probability.push_back(p);
+    analysis.cut_probability_sum += p;
+    log_p_no_cut += std::log1p(-p);
+  }
+  analysis.min_cut_upper_bound = std::abs(std::expm1(log_p_no_cut));
+  const auto most_probable = std::ranges::max_element(analysis.cut_probability);
+  BddLimits limits;
+  limits.max_nodes = options.max_bdd_nodes;
+  limits.interrupted = options.interrupted;
+  if (most_probable != analysis.cut_probability.end()) limits.known_lower_bound = *most_probable;
+  const BddResult result =
+      evaluate_bdd(function, components, down_probability, limits, [&](double fraction_done) {
+        if (options.progress) options.progress("decision diagram", fraction_done);
+      });
+  analysis.unavailability_low = result.unavailability_low;
+  analysis.unavailability_high = result.unavailability_high;
+  if (!result.is_exact()) return;
+  const double u = result.unavailability_low;
+  if (u == 0.0) {  // the service is never down, so importance is undefined
+    if (!options.at_s) analysis.outages_per_s = 0.0;
+    return;
+  }
+  double outages_per_s = 0.0;
+  for (std::size_t i = 0; i < n; ++i) {
+    outages_per_s += result.birnbaum[i] * analysis.elements[i].failures_per_s;
+  }
+  if (!options.at_s) analysis.outages_per_s = outages_per_s;
+  for (std::size_t i = 0; i < n; ++i) {
+    const StructureElement& element = analysis.elements[i];
+    const double if_up = result.unavailability_if_up[i];
+    const double birnbaum = result.birnbaum[i];
+    throw_if_interrupted(options.interrupted);
+    Importance& importance = analysis.importance.emplace_back();
+    importance.birnbaum = birnbaum;
+    importance.criticality = q[i] * birnbaum / u;
+    importance.diagnostic_importance = q[i] * result.unavailability_if_down[i] / u;
+    importance.risk_achievement_worth = result.unavailability_if_down[i] / u;
+    importance.risk_reduction_worth =
+        if_up > 0 ? u / if_up : std::numeric_limits<double>::infinity();
+    if (!options.at_s && outages_per_s > 0) {
+      importance.barlow_proschan = birnbaum * element.failures_per_s / outages_per_s;
+    }
+    if (analysis.cut_sets.is_complete) {
+      importance.fussell_vesely = probability_of_cuts_with(i, analysis.cut_sets.sets, q) / u;
+    }
+    importance.nines_gained_if_duplicated = nines_gained(u, if_up + q[i] * q[i] * birnbaum);
+    importance.nines_gained_half_mttr =
+        nines_gained(u, if_up + element.down_probability_half_mttr * birnbaum);
+  }
+}
+
+/// Adds the machines that are SPOFs although the topology gives no failure data for them.
+void add_spofs_without_failure_data(const Topology& topology, const StructureFunction& function,
+                                    const std::set<std::size_t>& relevant,
+                                    StructuralAnalysis& analysis) {
+  ElementByComponent without_data;
+  for (const std::size_t c : relevant) {
+    if (lacks_failure_data(topology.components[c]))
+      without_data.emplace(c, static_cast<std::uint32_t>(c));
+  }
+  std::map<std::size_t, std::size_t> representative;  // test only one of each interchangeable class
+  for (const SymmetricBlocks& blocks : find_interchangeable_blocks(function, without_data)) {
+    for (const ElementSet& block : blocks)
+      representative.emplace(block.front(), blocks.front().front());
+  }
+  std::map<std::size_t, std::string> reason_by_class;  // empty string: not a SPOF
+  const ShardQuorum quorum(function);
+  const ComponentStates all_up(topology.components.size(), 1);
+  ComponentStates up = all_up;
+  for (const auto& [c, element_index] : without_data) {
+    const auto it = representative.find(c);
+    const auto [entry, is_new] =
+        reason_by_class.emplace(it == representative.end() ? c : it->second, "");
+    if (is_new) {
+      up[c] = 0;
+      entry->second = function.is_available(up) ? quorum.explain_quorum_loss(all_up, up)
+                                                : function.explain_outage(up);
+      up[c] = 1;
+    }
+    if (entry->second.empty()) continue;
+    analysis.spofs.push_back({static_cast<std::uint32_t>(analysis.elements.size()), entry->second});
+    StructureElement& element = analysis.elements.emplace_back();
+    element.component = c;
+    element.name = topology.components[c].name;
+  }
+}
+
+/// Makes `element` a cut set of size one, and removes the larger cut sets that contain it.
+void make_singleton_cut(std::uint32_t element, StructuralAnalysis& analysis) {
+  std::vector<ElementSet>& cuts = analysis.cut_sets.sets;
+  std::erase_if(cuts, [&](const ElementSet& cut) { return std::ranges::count(cut, element) > 0; });
+  cuts.insert(cuts.begin(), ElementSet{element});
+  if (!analysis.path_sets) return;
+  for (ElementSet& path : analysis.path_sets->sets) {
+    const auto at = std::ranges::lower_bound(path, element);
+    if (at == path.end() || *at != element) path.insert(at, element);
+  }
+}
+
+/// Replaces the SPOFs derived from the structure with those found by simulation.
+void adopt_simulated_spofs(const std::vector<SimulatedSpof>& simulated,
+                           StructuralAnalysis& analysis) {
+  std::map<std::string, const SimulatedSpof*> unmatched;
+  for (const SimulatedSpof& spof : simulated) unmatched[spof.name] = &spof;
+  std::erase_if(analysis.spofs, [&](const Spof& spof) {
+    const std::string& name = analysis.elements[spof.element].name;
+    if (unmatched.erase(name) > 0) return false;
+    analysis.ignored_causes.push_back(fmt::format("'{}' in another state: {}", name, spof.reason));
+    analysis.has_ignored_single_cause = true;
+    return true;
+  });
+  for (const auto& [name, spof] : unmatched) {
+    const auto existing = std::ranges::find(analysis.elements, name, &StructureElement::name);
+    const auto element = static_cast<std::uint32_t>(existing - analysis.elements.begin());
+    if (existing == analysis.elements.end())
+      analysis.elements.push_back({spof->component, name, {}});
+    analysis.spofs.push_back({element, spof->reason});
+    if (element >= analysis.failing_element_count) continue;
+    make_singleton_cut(element, analysis);
+    if (analysis.no_probability_reasons.empty())
+      analysis.no_probability_reasons.push_back(fmt::format("nothing takes over from '{}'", name));
+  }
+}
+
+/// Fills `analysis.elements` with everything that can fail, and computes the probabilities.
+void find_elements(const StructureFunction& function, const std::set<std::size_t>& relevant,
+                   const StructureOptions& options, StructuralAnalysis& analysis) {
+  const Topology& topology = function.topology();
+  for (const std::size_t c : relevant) {
+    const TopologyComponent& component = topology.components[c];
+    if (component.has_network_role(NetworkRole::domain))
+      add_common_cause_elements(topology, c, function.wiring().members_by_domain,
+                                analysis.elements);
+    if (!can_cause_downtime(component, function.wiring().fails_on_demand.count(c) > 0)) continue;
+    StructureElement element = steady_state_element(*component.settings, 1.0);
+    element.component = c;
+    element.name = component.name;
+    element.down_probability_half_mttr =
+        steady_state_element(*component.settings, 2.0).down_probability;
+    analysis.elements.push_back(element);
+  }
+  analysis.failing_element_count = analysis.elements.size();
+  for (const StructureElement& element : analysis.elements) {
+    if (element.struck_members.empty()) continue;
+    analysis.no_probability_reasons.push_back(
+        fmt::format("'{}' strikes several at once, and each is repaired by itself", element.name));
+  }
+  if (!options.at_s || !analysis.no_probability_reasons.empty()) return;
+  for (StructureElement& element : analysis.elements) {
+    const TopologyComponent& component = topology.components[element.component];
+    element.down_probability = down_probability_at(component, *options.at_s, 1.0);
+    element.down_probability_half_mttr = down_probability_at(component, *options.at_s, 2.0);
+  }
+}
+
+void find_minimal_sets(const StructureFunction& function, const StructureOptions& options,
+                       StructuralAnalysis& analysis) {
+  ElementEvaluator evaluator(function.topology(), function, analysis.elements);
+  const IsAvailableFn is_available = [&](const std::vector<std::uint8_t>& up) {
+    throw_if_interrupted(options.interrupted);
+    return evaluator(up);
+  };
+  const std::size_t n = analysis.elements.size();
+  if (options.progress) options.progress("minimal cut sets", std::nullopt);
+  ElementByComponent element_by_component;
+  for (std::size_t i = 0; i < n; ++i) {
+    const StructureElement& element = analysis.elements[i];
+    if (element.struck_members.empty())
+      element_by_component[element.component] = static_cast<std::uint32_t>(i);
+  }
+  const std::vector<SymmetricBlocks> interchangeable =
+      find_interchangeable_blocks(function, element_by_component);
+  analysis.cut_sets = find_minimal_cuts(n, is_available, std::min(options.max_cut_order, n),
+                                        options.max_sets, interchangeable);
+  analysis.was_interrupted = analysis.cut_sets.was_interrupted;
+  for (const ElementSet& cut : analysis.cut_sets.sets) {
+    if (cut.size() != 1) break;
+    std::vector<std::uint8_t> up(n, 1);
+    up[cut.front()] = 0;
+    analysis.spofs.push_back({cut.front(), evaluator.explain_outage(up)});
+  }
+  if (!options.list_path_sets || analysis.was_interrupted) return;
+  if (options.progress) options.progress("minimal path sets", std::nullopt);
+  analysis.path_sets = find_minimal_paths(n, is_available, n, options.max_sets, interchangeable);
+  analysis.was_interrupted = analysis.path_sets->was_interrupted;
+}
+
+}  // namespace
+
+bool lacks_failure_data(const TopologyComponent& component) {
+  const bool is_machine = component.has_network_role(NetworkRole::end_point) ||
+                          component.has_network_role(NetworkRole::storage) ||
+                          component.has_network_role(NetworkRole::forwarder);
+  return is_machine && !component.settings->has("failures");
+}
+
+std::vector<StructureElement> spof_candidates(const Topology& topology) {
+  const std::map<std::size_t, std::vector<std::size_t>> members = topology.members_by_domain();
+  std::vector<StructureElement> candidates;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
+    if (component.has_network_role(NetworkRole::domain))
+      add_common_cause_elements(topology, c, members, candidates);
+    const bool degrades =
+        std::ranges::any_of(component.failure_modes(), [](const TableEntry& mode) {
+          return mode.settings.has("degraded") && occurs_spontaneously(mode);
+        });
+    if (can_cause_downtime(component, false) || degrades || lacks_failure_data(component))
+      candidates.push_back({c, component.name, {}});
+  }
+  return candidates;
+}
+
+StructuralAnalysis analyse_structure(const Topology& topology, std::size_t service,
+                                     const StructureOptions& options) {
+  const StructureFunction function(topology, service, options.wiring);
+  StructuralAnalysis analysis;
+  analysis.service = topology.services[service].name;
+  const std::set<std::size_t> relevant = relevant_components(function);
+  AssumptionChecker checker(topology, function);
+  analysis.no_probability_reasons = checker.find_violations(relevant);
+  analysis.ignored_causes.assign(checker.ignored_causes().begin(), checker.ignored_causes().end());
+  analysis.has_ignored_single_cause = checker.has_ignored_single_cause();
+  find_elements(function, relevant, options, analysis);
+  find_minimal_sets(function, options, analysis);
+  try {
+    if (analysis.was_interrupted) throw Interrupted();
+    add_spofs_without_failure_data(topology, function, relevant, analysis);
+    if (options.simulated_spofs) adopt_simulated_spofs(*options.simulated_spofs, analysis);
+    analysis.risky_windows = find_risky_windows(function, relevant);
+    if (!analysis.no_probability_reasons.empty() || !options.compute_probabilities) return analysis;
+    compute_probabilities(analysis, function, options);
+  } catch (const TooManyCombinations& error) {
+    analysis.no_probability_reasons.emplace_back(error.what());
+  } catch (const Interrupted&) {
+    analysis.was_interrupted = true;
+    analysis.importance.clear();
+    analysis.no_probability_reasons.emplace_back("the search was stopped");
+  }
+  return analysis;
+}
+
+}  // namespace nines

@@ -1,0 +1,114 @@
+// The structure function of a service: is it available, given which components are up? It shares no
+// code with the compiled model, so that each checks the other.
+//
+// It ignores time: failover and detection are instant, and no data is lost.
+// `StructuralAnalysis::ignored_causes` lists the outages that this leaves out.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "topologies/structure/wiring.hpp"
+
+namespace nines {
+
+/// Indexed by component: non-zero if the component is up.
+using ComponentStates = std::vector<std::uint8_t>;
+class ServiceConnectivity;
+
+class StructureFunction {
+ public:
+  /// `wiring` must belong to `topology`. If it is null, the constructor builds one.
+  StructureFunction(const Topology& topology, std::size_t service, WiringPtr wiring = {});
+  ~StructureFunction();
+
+  bool is_available(const ComponentStates& up) const;
+  /// Returns why the service is down, as a sentence for the user; empty if it is available.
+  std::string explain_outage(const ComponentStates& up) const;
+
+  /// Returns a flag for each of `components`: 1 if it is usable and the client can reach it.
+  std::vector<std::uint8_t> reachable_from_client(const std::vector<std::size_t>& components,
+                                                  const ComponentStates& up) const;
+
+  // The function in two stages, for the BDD: the state of each component, then the service.
+
+  /// True if the component, its domains and the domains it depends on (such as power) are up.
+  bool is_working(std::size_t component, const ComponentStates& up) const;
+  /// True if the component is working, and its host and its non-network dependencies are usable.
+  bool is_usable(std::size_t component, const ComponentStates& up) const;
+  /// True if the client, and the service's dependencies that need no network path, are usable.
+  bool is_client_usable(const ComponentStates& up) const;
+  /// These return the components on which `is_working`, `is_usable` and `is_client_usable` depend.
+  std::vector<std::size_t> working_support(std::size_t component) const;
+  std::vector<std::size_t> usable_support(std::size_t component) const;
+  std::vector<std::size_t> client_support() const;
+
+  /// Returns the terminals: the client, the group members, and the dependencies that must be
+  /// reached over the network. The arguments of `is_available_given` use indices into this list.
+  const std::vector<std::size_t>& terminals() const { return terminals_; }
+  bool is_terminal(std::size_t component) const { return terminal_index_[component] >= 0; }
+  std::size_t terminal_index(std::size_t component) const {
+    return static_cast<std::size_t>(terminal_index_[component]);
+  }
+  bool is_available_given(const std::vector<std::uint8_t>& usable,
+                          const std::function<bool(std::size_t, std::size_t)>& can_reach) const;
+
+  const Topology& topology() const { return topology_; }
+  const Wiring& wiring() const { return *wiring_; }
+  const TopologyService& service() const { return service_; }
+  /// Returns how many members, or votes, the group requires. Reads may require another number.
+  std::size_t required_count(std::size_t group, bool for_reads = false) const;
+  /// Returns the weight of each member towards `required_count`.
+  std::vector<int> member_votes(std::size_t group, bool for_reads = false) const;
+  /// Returns the group's members or, if shards mix their keys, the members of all shards.
+  const std::vector<EntityRef>& serving_members(std::size_t group) const;
+  /// Returns the number to compare with `required_count`: the votes of the members that are up or,
+  /// if shards mix their keys, the replicas left of the worst-hit key.
+  std::size_t available_count(std::size_t group, const std::vector<std::uint8_t>& member_up,
+                              bool for_reads = false) const;
+  /// True if the members that are up, and the witness, form the majority that the group requires.
+  bool has_majority(std::size_t group, const std::vector<std::uint8_t>& member_up,
+                    bool witness_up) const;
+  /// Returns the group, if the service only requires the client to reach enough of one group.
+  std::optional<std::size_t> sole_group() const;
+  bool is_forwarder(std::size_t component) const;
+  /// Returns the forwarders and links that can carry requests of this service.
+  const std::vector<std::size_t>& carriers() const;
+  bool is_carrier(std::size_t component) const;
+  /// True if the component `source` satisfies `clause` only by reaching a target over the network.
+  bool needs_path(std::size_t source, const AnyOfDependency& clause) const;
+
+ private:
+  struct Predicates;
+  bool is_usable_at(std::size_t component, const ComponentStates& up, int depth) const;
+  bool is_group_usable(std::size_t group, const ComponentStates& up, int depth) const;
+  bool is_network_target(EntityRef target) const;
+  bool must_reach(std::size_t source, EntityRef target) const;
+  bool group_needs_path(const AnyOfDependency& clause) const;
+  using SupportMap = std::map<std::size_t, bool>;  ///< value: its dependencies were added too
+  void add_support(std::size_t component, bool recursive, SupportMap& visited) const;
+  void add_clause_support(const AnyOfDependency& clause, SupportMap& visited) const;
+  void add_terminal(std::size_t component);
+  void add_terminals_of(std::size_t group);
+  void add_dependency_terminals(std::size_t source, const std::vector<AnyOfDependency>& clauses);
+  bool is_path_available(const RequestPath& path, const Predicates& state,
+                         std::string* reason) const;
+  bool is_simple_path(const RequestPath& path) const;
+  bool reaches_enough(std::size_t group, bool for_reads, const Predicates& state) const;
+  bool are_paths_available(const Predicates& state) const;
+
+  const Topology& topology_;
+  const TopologyService& service_;
+  WiringPtr wiring_;
+  std::vector<std::size_t> terminals_;
+  std::vector<std::int32_t> terminal_index_;      ///< by component; -1: not a terminal
+  std::unique_ptr<ServiceConnectivity> network_;  ///< null if the topology has no links
+  /// By path: true if it is one group in which every usable, reachable member can serve.
+  std::vector<bool> is_simple_path_;
+};
+
+}  // namespace nines
