@@ -2,13 +2,23 @@
 # Checks the format of the whole tree, and the code that was changed last: ./scripts/lint.sh [FILE…]
 # Without files: those of the working tree that differ from the last commit, then commit by commit
 # backwards, the last 16 (64 with NINES_LONG=1), for five minutes at most. What was found clean before,
-# in any clone, is not looked at again.
+# in any clone, is not looked at again. With --all, clang-tidy checks every C++ file, without a limit.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need run gui test
 git ls-files '*.cpp' '*.hpp' | xargs clang-format --dry-run --Werror || {
   echo "lint: not formatted as .clang-format says; to mend it: clang-format -i FILE" >&2
   exit 1
 }
+mapfile -t python_files < <(git ls-files '*.py' | grep -vxFf scripts/lint_exempt.txt)
+mapfile -t typed_files < <(printf '%s\n' "${python_files[@]}" | grep -v '^tests/')
+flake8 --max-line-length=100 "${python_files[@]}"
+mypy --strict --no-error-summary --cache-dir=build/mypy "${typed_files[@]}"
+if [ "${1:-}" = --all ]; then
+  quietly "configuring" cmake -B build/lint-all -G Ninja -DCMAKE_CXX_COMPILER=clang++ \
+    -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_FUZZ=ON
+  mapfile -t files < <(git ls-files '*.cpp' '*.hpp')
+  exec scripts/lint_cpp.py build/lint-all "${files[@]}"
+fi
 # Each file by itself, as clang sees it: an include that is missing shows.
 if [ ! -f build/lint/compile_commands.json ] ||
   [ -n "$(git ls-files 'CMakeLists.txt' '*/CMakeLists.txt' |

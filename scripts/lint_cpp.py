@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Runs clang-tidy on C++ files: lint_cpp.py BUILD_DIRECTORY FILE...
+
+It checks the translation units of a unity build, so that shared headers are parsed once for up to
+40 files. A file that no unit includes is checked by itself, so none is skipped. A unit that passed
+is not checked again, in any clone, until its flags, the checks or a file that it reads change.
+"""
+import hashlib
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nines" / "lint"
+
+
+@dataclass
+class Unit:
+    """A translation unit."""
+
+    source: Path
+    flags: list[str]
+    inputs: list[Path]  # the source, and every file that it includes directly or indirectly
+
+
+def read_unit(source: Path, flags: list[str]) -> Unit:
+    """Asks the preprocessor what `source` includes. If that fails, clang-tidy will say why."""
+    result = subprocess.run(["clang++", *flags, "-M", str(source)], capture_output=True, text=True)
+    paths = shlex.split(result.stdout.replace("\\\n", " "))[1:]
+    return Unit(source, flags, [Path(path).resolve() for path in paths] or [source])
+
+
+def write_includes(source: Path, paths: list[Path]) -> None:
+    """Writes a source file that includes `paths`, which may be .cpp files."""
+    source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n'
+                              for path in paths))
+
+
+def read_compile_command(entry: dict[str, str]) -> Unit | None:
+    """Returns the unit of an entry of compile_commands.json, or None for Qt's generated code."""
+    source = Path(entry["file"])
+    if not source.exists() or source.name == "mocs_compilation.cpp":
+        return None
+    if source.parent.name == "Unity":
+        # Drop sources that only a build generates.
+        paths = re.findall(r'^#include "(.*)"', source.read_text(), re.MULTILINE)
+        source = source.with_suffix(".lint.cpp")
+        write_includes(source, [path for path in map(Path, paths) if path.exists()])
+    arguments = shlex.split(entry["command"])
+    return read_unit(source, arguments[1:arguments.index("-o")])
+
+
+@cache
+def portable_digest(path: Path) -> str:
+    """Hashes the name and contents of a file, without the location of the clone."""
+    data = bytes(path) + b"\0" + path.read_bytes()
+    return hashlib.sha256(data.replace(bytes(ROOT), b"")).hexdigest()
+
+
+@cache
+def clang_tidy_version() -> str:
+    return subprocess.check_output(["clang-tidy", "--version"], text=True)
+
+
+def cache_entry(unit: Unit) -> Path:
+    """Returns the file whose existence records that the unit, as it is now, has passed."""
+    files = [ROOT / ".clang-tidy", Path(__file__).resolve(), *unit.inputs]
+    parts = [clang_tidy_version(), *unit.flags, *map(portable_digest, files)]
+    return CACHE / hashlib.sha256("\n".join(parts).replace(str(ROOT), "").encode()).hexdigest()
+
+
+def check(unit: Unit) -> bool:
+    """Runs clang-tidy, prints its findings, and returns whether there were none."""
+    entry = cache_entry(unit)
+    command = ["clang-tidy", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", str(unit.source),
+               "--", *unit.flags]
+    result = subprocess.run(command, capture_output=True, text=True)
+    if result.returncode == 0:
+        entry.touch()
+    else:
+        print(result.stdout or result.stderr, flush=True)
+    return result.returncode == 0
+
+
+def main() -> int:
+    build, *names = sys.argv[1:]
+    files = {Path(name).resolve() for name in names}
+    commands = json.loads((Path(build) / "compile_commands.json").read_text())
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        units = [unit for unit in pool.map(read_compile_command, commands) if unit]
+        covered = {path for unit in units for path in unit.inputs}
+        for number, path in enumerate(sorted(files - covered)):
+            source = Path(build).resolve() / f"uncovered_{number}.cpp"
+            write_includes(source, [path])
+            units.append(read_unit(source, ["-std=c++20", f"-I{ROOT}"]))
+        pending = [unit for unit in units if not cache_entry(unit).exists()]
+        # Start the largest first, so that no core waits at the end.
+        pending.sort(key=lambda unit: len(unit.inputs), reverse=True)
+        failures = 0
+        for done, passed in enumerate(pool.map(check, pending), start=1):
+            failures += not passed
+            if done % 10 == 0:
+                print(f"  clang-tidy: {done} of {len(pending)} units", file=sys.stderr, flush=True)
+    print(f"clang-tidy: {len(files)} files in {len(units)} units; "
+          f"{len(units) - len(pending)} units passed before, {failures} have findings")
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
