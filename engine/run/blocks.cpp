@@ -31,12 +31,12 @@ class TsanSync {
 
   static void acquire() {
 #ifdef __SANITIZE_THREAD__
-    __tsan_acquire(&tag);
+    __tsan_acquire(&sync_tag);
 #endif
   }
   static void release() {
 #ifdef __SANITIZE_THREAD__
-    __tsan_release(&tag);
+    __tsan_release(&sync_tag);
 #endif
   }
 
