@@ -37,8 +37,8 @@ suite() {
   if ctest --test-dir "$directory" -j"$(($(nproc) + 1))" "$@" >"$log" 2>&1; then :; else tail -c 20000 "$log"; fi
   grep -E 'tests passed|\(.* tests?\)$' "$log" || true
   # A test that was skipped, or not found, has shown nothing; but Slurm's daemons may not run here.
-  if grep -qE 'slurm.*Skipped' "$log"; then echo "not shown here: studies under Slurm"; fi
-  if grep -vE ' slurm ' "$log" | grep -E 'Skipped|Not Run|No tests were found'; then
+  if grep -qE ' slurm .*\*\*\*Skipped' "$log"; then echo "not shown here: studies under Slurm"; fi
+  if grep -vE ' slurm ' "$log" | grep -E '\*\*\*(Skipped|Not Run)|No tests were found'; then
     failed=$((failed + 1))
   fi
   local line
